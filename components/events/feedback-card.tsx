@@ -74,7 +74,7 @@ export function FeedbackCard({ token, link, draft, isOutsider }: Props): ReactNo
               optional
               rows={3}
               defaultValue={draft?.values.comment ?? comment ?? ''}
-              errors={draft?.failure.fields?.comment}
+              errors={draft?.failure?.fields?.comment}
             />
             {hasComment && !draft ? (
               <Notice tone="success" title={t('Your comment is saved.')}>

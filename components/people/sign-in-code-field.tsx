@@ -1,11 +1,12 @@
 import type { ComponentProps, ReactNode } from 'react'
+import { cx } from '#components/ui/cx.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { t } from '#lib/translation/t'
 
-type Props = Pick<ComponentProps<typeof TextInput>, 'errors' | 'scope' | 'autoFocus'>
+type Props = Pick<ComponentProps<typeof TextInput>, 'errors' | 'scope' | 'autoFocus'> & { large?: boolean }
 
 /** The field for the code of a sign-in or RSVP email. */
-export function SignInCodeField(props: Props): ReactNode {
+export function SignInCodeField({ large = false, ...props }: Props): ReactNode {
   return (
     <TextInput
       name="code"
@@ -14,7 +15,7 @@ export function SignInCodeField(props: Props): ReactNode {
       inputMode="numeric"
       autoComplete="one-time-code"
       required
-      className="font-mono"
+      className={cx('font-mono', large && 'text-center text-title tracking-[0.3em]')}
       {...props}
     />
   )

@@ -1,13 +1,14 @@
 import { createHash } from 'node:crypto'
 import { db } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
-import { perLanguage } from '#lib/language'
 import type { Failure } from '#lib/result'
 import { minuteMs } from '#lib/time/lengths'
-import { t } from '#lib/translation/t'
 
-/** The values of a rejected form, and why it was rejected. */
-export type Draft = { values: Record<string, string>; failure: Failure }
+/** The values of a form, and why it was rejected. Without a failure, it was accepted, and its sender opens it again. */
+export type Draft = { values: Record<string, string>; failure: Failure | null }
+
+/** Stored in place of a failure. Earlier releases find an accepted form by this code. */
+const acceptedMark = { code: 'wrong-address' }
 
 /**
  * The owner of a form draft: a hash of the browser's cookie. Sign-in requests store the same hash beside an email
@@ -43,22 +44,12 @@ export async function saveFormDraft(browser: string, form: string, draft: Draft,
       browser: owner,
       form,
       values: draft.values,
-      failure: JSON.stringify({ ...draft.failure, ...(cookieless && { cookieless }) }),
+      failure: JSON.stringify({ ...(draft.failure ?? acceptedMark), ...(cookieless && { cookieless }) }),
       expiresAt,
     },
   })
   return id
 }
-
-/** The error that a form shows when it was accepted, and its sender then opens it again with “Wrong address?”. */
-export const correctAddressPrompt = perLanguage(
-  (): Failure => ({
-    kind: 'invalid',
-    code: 'wrong-address',
-    message: t('Let’s try that again.'),
-    fields: { email: [t('Correct your email address.')] },
-  }),
-)
 
 /** The email address that was submitted in a form, and the id of the draft that can refill the form. */
 export type SentForm = { email: string; draftId: string }
@@ -67,7 +58,7 @@ export type SentForm = { email: string; draftId: string }
 export async function readSentForm(browser: string, form: string): Promise<SentForm | null> {
   const where = { browser: ownerOf(browser, form), form, expiresAt: { gt: new Date() } }
   const row = await db().formDraft.findFirst({ where, orderBy: { expiresAt: 'desc' } })
-  if (!row || parseStoredFailure(row.failure).code !== correctAddressPrompt().code) return null
+  if (!row || parseStoredFailure(row.failure) !== null) return null
   const { email } = row.values as Draft['values']
   return email ? { email, draftId: row.id } : null
 }
@@ -92,11 +83,16 @@ export async function readCookielessDraft(form: string, id: string | string[] | 
   if (typeof id !== 'string' || !isId(id)) return null
   const row = await db().formDraft.findFirst({ where: { id, form, expiresAt: { gt: new Date() } } })
   if (!row) return null
-  const { cookieless, ...failure } = parseStoredFailure(row.failure) as Failure & { cookieless?: true }
-  return cookieless ? { values: row.values as Draft['values'], failure } : null
+
+  const stored = parseStoredFailure(row.failure)
+  if (!stored?.cookieless) return null
+
+  const { cookieless: _, ...failure } = stored
+  return { values: row.values as Draft['values'], failure }
 }
 
-/** The failure is stored as a string, because jsonb loses the order of the fields. Older rows hold an object. */
-function parseStoredFailure(stored: unknown): Failure {
-  return (typeof stored === 'string' ? JSON.parse(stored) : stored) as Failure
+/** Null for an accepted form. It is stored as a string, because jsonb loses the order of the fields. Older rows hold an object. */
+function parseStoredFailure(stored: unknown): (Failure & { cookieless?: true }) | null {
+  const failure = (typeof stored === 'string' ? JSON.parse(stored) : stored) as Failure
+  return failure.code === acceptedMark.code ? null : failure
 }

@@ -62,6 +62,23 @@ test('a link with tracking parameters gets the kept page, which has no visitorâ€
   await site.client.query('DELETE FROM "Event" WHERE "id" = $1', [id])
 })
 
+test('only a browser that waits for its code skips the kept page', async () => {
+  const { id, slug } = await meeting(site)
+  const open = (cookie: string) => fetch(`${siteUrl}/events/${slug}`, { headers: { cookie } })
+  await (await open('')).text()
+
+  const body = new URLSearchParams({ name: 'Ana', email: `${id}@example.org` })
+  const sent = await fetch(`${siteUrl}/api/events/${slug}/rsvps`, { method: 'POST', body, redirect: 'manual' })
+  const [browser = '', code = ''] = sent.headers.getSetCookie()
+  expect(code).toMatch(/-code-.*Max-Age=600\b/)
+
+  const own = await open([browser, code].map((line) => line.split(';')[0]).join('; '))
+  expect([isKept(own), await own.text()]).toEqual([false, expect.stringContaining('one-time-code')])
+  const later = await open(browser.split(';')[0] ?? '')
+  expect([isKept(later), await later.text()]).toEqual([true, expect.not.stringContaining('one-time-code')])
+  await site.client.query('DELETE FROM "Event" WHERE "id" = $1', [id])
+})
+
 test('after any change, and as time passes, each serverâ€™s kept page equals a fresh one', async () => {
   // The next event, so that the home page shows it too.
   const soon = { startsAt: new Date(Date.now() + 600_000), endsAt: new Date(Date.now() + 4_200_000) }

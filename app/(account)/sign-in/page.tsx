@@ -42,8 +42,8 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
       <CookiesBlockedWarning />
       <Card tone="act">
         <form method="post" action={paths.api.signIn()} className="grid gap-5">
-          {draft?.failure.code === 'email-needed' ? (
-            <Notice first>{draft.failure.message}</Notice>
+          {draft?.failure?.code === 'email-needed' ? (
+            <Notice first>{draft.failure?.message}</Notice>
           ) : (
             <FormErrors failure={draft?.failure} />
           )}

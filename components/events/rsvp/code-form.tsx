@@ -13,10 +13,11 @@ export function CodeForm({ action, children }: { action: string; children: React
   const lastSent = useRef({ digits: '', at: 0 })
 
   // Browsers ignore `autofocus` at an address with a fragment.
-  useEffect(() => form.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus(), [])
+  useEffect(() => form.current?.querySelector<HTMLElement>('[name=code]')?.focus(), [])
 
-  function sendIfComplete({ currentTarget }: FormEvent<HTMLFormElement>): void {
-    if (/^\p{Nd}{6}$/u.test(digitsIn(currentTarget))) currentTarget.requestSubmit()
+  function sendIfComplete({ target, currentTarget }: FormEvent<HTMLFormElement>): void {
+    const isInCodeField = target === currentTarget.elements.namedItem('code')
+    if (isInCodeField && /^\p{Nd}{6}$/u.test(digitsIn(currentTarget))) currentTarget.requestSubmit()
   }
 
   function skipRepeat(event: FormEvent<HTMLFormElement>): void {
@@ -32,6 +33,7 @@ export function CodeForm({ action, children }: { action: string; children: React
       ref={form}
       method="post"
       action={action}
+      data-keeps-choices
       className="grid gap-4"
       onInput={sendIfComplete}
       onSubmit={skipRepeat}

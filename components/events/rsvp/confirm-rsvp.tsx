@@ -6,7 +6,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import type { MovableVotes } from '#domains/board/queries-movable-votes'
 import type { RsvpLinkView } from '#domains/events/pages/queries'
-import { answersToFormFields, checkRsvpAnswers } from '#domains/events/rules-rsvp-questions'
+import { isFormComplete, losesTopic } from '#domains/events/rsvp/rules-plain-case'
 import { freeSeatCount, isFull } from '#domains/events/seats-and-waitlist/view'
 import { type EventPageView, modeNames } from '#domains/events/view'
 import type { Draft } from '#lib/http/form-drafts'
@@ -60,13 +60,6 @@ function rsvpSummaryLines({
   ].filter((parts) => parts.every(Boolean))
 }
 
-/** Whether the RSVP answers all required questions. It may not if it was imported, or the event was edited since. */
-function hasRequiredAnswers({ event, name, mode, plusOnes, answers }: RsvpLinkView): boolean {
-  const { questions } = event
-  if (!name || (event.pools && !mode) || plusOnes > event.plusOnes) return false
-  return answers ? checkRsvpAnswers(questions, answersToFormFields(questions, answers)).ok : questions.length === 0
-}
-
 /** Whether this email address already has an RSVP, and that RSVP has room for another plus-one. */
 function canAddPlusOne({ known, event }: RsvpLinkView): boolean {
   return !event.rsvpsClosed && (known?.rsvp?.plusOnes ?? Number.POSITIVE_INFINITY) < event.plusOnes
@@ -78,6 +71,8 @@ type Props = {
   draft: Draft | null
   board: BoardState
   movableVotes?: MovableVotes | null
+  /** Whether the guest checked “Show my name” when they entered the code. */
+  checkedNameWithCode?: boolean
   signedInAs: string | null
   /** On a site for members only, no one can RSVP for another address. */
   membersOnly: boolean
@@ -116,12 +111,12 @@ export function ConfirmRsvpPage(props: Props): ReactNode {
 }
 
 /** A summary of the RSVP form, with the Confirm button. The fields are collapsed unless one needs attention. */
-function ConfirmForm({ token, link, draft, board, movableVotes, signedInAs }: Props): ReactNode {
+function ConfirmForm({ token, link, draft, board, movableVotes, checkedNameWithCode, signedInAs }: Props): ReactNode {
   // If the guest already has an RSVP, Confirm keeps its kind of seat, and its plus-ones have a field of their own.
   const isNew = !link.known?.rsvp
   const full = isNew && isFull(link.event)
-  const losesTopic = Boolean(link.topic) && board?.stage === 'closed'
-  const shown = { ...link, ...(!isNew && { mode: null, plusOnes: 0 }), ...(losesTopic && { topic: '' }) }
+  const isTopicLost = losesTopic(board, link)
+  const shown = { ...link, ...(!isNew && { mode: null, plusOnes: 0 }), ...(isTopicLost && { topic: '' }) }
   return (
     <RsvpActionForm token={token} action="confirm">
       <TimeZoneField />
@@ -140,7 +135,7 @@ function ConfirmForm({ token, link, draft, board, movableVotes, signedInAs }: Pr
           : t('Confirm to add these details to your RSVP.')}
         {link.first && !signedInAs ? ` ${t('This also signs you in, so you can vote.')}` : null}
       </p>
-      {losesTopic ? <p>{t('The board is closed, so we can’t add your topic.')}</p> : null}
+      {isTopicLost ? <p>{t('The board is closed, so we can’t add your topic.')}</p> : null}
       {link.mayActForGuest ? null : <SignInToEdit link={link} />}
       <div className="group/details grid gap-2">
         <ul className="font-semibold wrap-anywhere group-has-open/details:hidden">
@@ -150,7 +145,10 @@ function ConfirmForm({ token, link, draft, board, movableVotes, signedInAs }: Pr
             </li>
           ))}
         </ul>
-        <details className="fold not-has-[input,select]:hidden" open={draft !== null || !hasRequiredAnswers(link)}>
+        <details
+          className="fold not-has-[input,select]:hidden"
+          open={draft !== null || !isFormComplete(link.event, link)}
+        >
           <summary>{t('Change details')}</summary>
           <div className="mt-3 grid gap-5">
             {isNew && link.event.pools ? (
@@ -158,14 +156,14 @@ function ConfirmForm({ token, link, draft, board, movableVotes, signedInAs }: Pr
                 pools={link.event.pools}
                 scope="field"
                 chosen={draft?.values.mode ?? link.mode}
-                errors={draft?.failure.fields?.mode}
+                errors={draft?.failure?.fields?.mode}
               />
             ) : null}
             <PlusOnesField
               most={isNew ? link.event.plusOnes : 0}
               seats={link.event}
               chosen={draft?.values.plusOnes ?? link.plusOnes}
-              errors={draft?.failure.fields?.plusOnes}
+              errors={draft?.failure?.fields?.plusOnes}
             />
             <QuestionFields questions={link.event.questions} answers={link.answers ?? []} draft={draft} />
             {link.mayActForGuest ? (
@@ -194,7 +192,7 @@ function ConfirmForm({ token, link, draft, board, movableVotes, signedInAs }: Pr
       <StickyButtons>
         <SavedPlusOnesField link={link} draft={draft} />
         {movableVotes ? <MoveVotesField votes={movableVotes} draft={draft} /> : null}
-        <ShowNameFields choice={link.nameChoice} draft={draft} />
+        <ShowNameFields choice={link.nameChoice} draft={draft} startsChecked={checkedNameWithCode} />
         <SubmitButton wide>{full && !link.event.approves ? t('Join the waitlist') : t('Confirm')}</SubmitButton>
       </StickyButtons>
     </RsvpActionForm>
@@ -212,7 +210,7 @@ function SavedPlusOnesField({ link, draft }: Pick<Props, 'link' | 'draft'>): Rea
   return (
     <>
       <input type="hidden" name="replacePlusOnes" value="on" />
-      <PlusOnesField most={most} chosen={chosen} errors={draft?.failure.fields?.plusOnes} />
+      <PlusOnesField most={most} chosen={chosen} errors={draft?.failure?.fields?.plusOnes} />
     </>
   )
 }

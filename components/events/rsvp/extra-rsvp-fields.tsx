@@ -13,7 +13,7 @@ export function rsvpButtonLabel(event: EventPageView): string {
 
 /** The fields that an event adds to a new RSVP: in person or online, plus-ones, and questions. Often there are none. */
 export function ExtraRsvpFields({ event, draft }: { event: EventPageView; draft: Draft | null }): ReactNode {
-  const errors = draft?.failure.fields
+  const errors = draft?.failure?.fields
   return (
     <>
       {event.pools ? (

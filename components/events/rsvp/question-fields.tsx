@@ -80,7 +80,7 @@ function QuestionField(props: QuestionFieldProps): ReactNode {
     ...{ scope, name: `answer${slot}`, label: <bdi>{text}</bdi>, optional: !required, required },
     hint: hintOf(props),
     defaultValue: (submittedSlot && draft?.values[`answer${submittedSlot}`]) ?? (saved ?? earlier)?.answer ?? '',
-    errors: submittedSlot && draft?.failure.fields?.[`answer${submittedSlot}`],
+    errors: submittedSlot && draft?.failure?.fields?.[`answer${submittedSlot}`],
   }
   // Keep the guest's saved answer as an option even if it was removed, or saving the form would lose it.
   const options = saved && !choices.includes(saved.answer) ? [...choices, saved.answer] : choices

@@ -66,6 +66,7 @@ export type RsvpCardProps = {
   lacksCall?: boolean
   /** Which email was just sent: the guest's Confirm link, their RSVP link, or a Confirm link for someone else. */
   sent: 'request' | 'link' | 'other' | null
+  /** Where their RSVP link went. */
   sentTo: SentForm | null
   code: RsvpCodeView | null
   /** Whether the member's last RSVP change was refused by the hourly rate limit. */
@@ -147,14 +148,13 @@ function RsvpCardBody({
   remembered,
   draft,
   sent,
-  sentTo,
   code,
   later,
   mailbox,
   full,
   undo,
 }: RsvpCardProps & { full: boolean; undo: UndoView | null }): ReactNode {
-  if (sent && !member) return <RsvpSentNotice slug={event.slug} code={code} sentTo={sentTo} mailbox={mailbox} />
+  if (sent && !member) return <RsvpSentNotice event={event} board={board} code={code} mailbox={mailbox} />
   if (remembered)
     return (
       <div className="grid gap-4">
@@ -259,7 +259,7 @@ function MemberRsvp({
       </form>
     )
   return (
-    <form key={JSON.stringify(draft?.values)} action={acts.rsvp} className="grid gap-4">
+    <form key={JSON.stringify(draft?.values)} action={acts.rsvp} data-keeps-choices className="grid gap-4">
       <FormErrors failure={draft?.failure} scope="rsvp" />
       <TimeZoneField />
       <input type="hidden" name="eventId" value={event.id} />
@@ -323,7 +323,7 @@ function ModeratorRsvp({ event, acts, full, nameChoice, draft }: ModeratorRsvpPr
     <div className="grid gap-4">
       <p>{t('You run the board, so you don’t need a seat.')}</p>
       {full ? null : (
-        <form action={acts.rsvp} className="grid gap-5">
+        <form action={acts.rsvp} data-keeps-choices className="grid gap-5">
           <input type="hidden" name="eventId" value={event.id} />
           <input type="hidden" name="slug" value={event.slug} />
           {event.pools ? <InPersonOrOnlineField pools={event.pools} scope="rsvp" chosen={null} /> : null}

@@ -55,6 +55,7 @@ export type RsvpLinkCardProps = {
   /** The state of the event's board, which says whether it still accepts topics. */
   board: BoardState
   movableVotes?: MovableVotes | null
+  checkedNameWithCode?: boolean
   /** The action that the guest just completed, or null. */
   done: RsvpOutcome | null
   changing: boolean
@@ -310,7 +311,7 @@ function RsvpDetailsForm({ token, link, draft }: RsvpLinkCardProps): ReactNode {
       <PlusOnesField
         most={most}
         chosen={draft?.values.plusOnes ?? currentPlusOnes}
-        errors={draft?.failure.fields?.plusOnes}
+        errors={draft?.failure?.fields?.plusOnes}
       />
       <QuestionFields
         questions={questions}

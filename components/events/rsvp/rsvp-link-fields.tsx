@@ -24,7 +24,7 @@ type NameAndTopicFieldsProps = { link: RsvpLinkView; draft: Draft | null; board:
 
 /** The guest's name and proposed topic: editable fields, or read-only if the guest must sign in to change them. */
 export function NameAndTopicFields({ link, draft, board, topicLabel }: NameAndTopicFieldsProps): ReactNode {
-  const fields = draft?.failure.fields
+  const fields = draft?.failure?.fields
   const isHeld = link.state === 'to-approve' || (link.state === 'unconfirmed' && link.event.approves)
   if (!link.mayActForGuest) return <SignInToEdit link={link} />
   return (

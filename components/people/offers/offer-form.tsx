@@ -32,14 +32,14 @@ export function OfferForm({ kind, side, topic, draft, own, membersOnly }: Props)
     scope: 'offer',
     name,
     defaultValue: ownDraft?.values[name] ?? (name === 'topic' ? topic : undefined),
-    errors: ownDraft?.failure.fields?.[name],
+    errors: ownDraft?.failure?.fields?.[name],
   })
   const renderField = (field: OfferField) => (
     <OfferInput key={field.name} field={field} fieldProps={fieldProps(field.name)} />
   )
   const folded = kind === 'host' ? fields.filter(({ optional }) => optional) : []
   return (
-    <form method="post" action={paths.api.offers()} className="grid gap-6">
+    <form method="post" action={paths.api.offers()} data-keeps-choices className="grid gap-6">
       <FormErrors failure={ownDraft?.failure} scope="offer" />
       <input type="hidden" name="kind" value={kind} />
       {side ? <input type="hidden" name="side" value={side} /> : null}

@@ -83,6 +83,19 @@ export const rsvpBody = z.object({
   subscribe: optionalBoolean.describe('Whether to subscribe to future events once the RSVP is confirmed.'),
 })
 
+const guestTimeZone = optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.')
+
+/** What our form sends with the emailed code. Earlier releases ignored these fields, so no value is refused. */
+export const confirmByCodeFields = {
+  confirm: optionalBoolean
+    .catch(undefined)
+    .describe('For forms: also confirms the RSVP, unless its page has something to ask or tell. Ignored in JSON.'),
+  named: optionalBoolean
+    .catch(undefined)
+    .describe('With `confirm`: whether the event’s page may show the guest’s name.'),
+  timeZone: guestTimeZone,
+}
+
 export const resendLinkBody = z.object({ email: emailAddress })
 
 /** What a visitor can do with an RSVP link. */
@@ -108,7 +121,7 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
       'Whether to subscribe to future events. Defaults to the choice in the RSVP form.',
     ),
     ...nameChoiceFields,
-    timeZone: optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.'),
+    timeZone: guestTimeZone,
   }),
   z.object({
     action: z.literal('change'),

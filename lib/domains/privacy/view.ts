@@ -19,6 +19,11 @@ export const cookies = perLanguage((): readonly KnownCookie[] => [
     lasts: t('one year'),
   },
   {
+    name: 'code',
+    purpose: t('Keeps the field for your code on an event’s page, after you’ve sent its RSVP form.'),
+    lasts: t('10 minutes'),
+  },
+  {
     name: 'known',
     purpose: t(
       'Marks a browser that has signed in with an email address, without naming the address, so no one can lock you out by requesting your sign-in emails.',

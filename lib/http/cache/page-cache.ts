@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { readCookie } from '#lib/auth/cookies'
 import { hasSeatCookie } from '#lib/auth/seat-cookie'
+import { hasAnyCodeCookie } from '#lib/http/code-cookie'
 import type { Theme } from '#lib/http/color-themes'
 import { matchesEtag } from '#lib/http/feed-response'
 import { hasInvitationCookie } from '#lib/http/invitation-cookie'
@@ -48,8 +49,8 @@ type Page = { body: NonceText | Buffer; headers: RenderedPage['headers']; nonce:
 type CacheEntry = { page: Promise<Page | null>; began: { generation: number; at: number } | null }
 
 /**
- * An in-memory cache of pages for visitors without a session or seat cookie, and of covers and link previews for
- * everyone. It never serves a response that is older than the last change in the database.
+ * An in-memory cache of pages for visitors without a cookie for a session, a seat or a code, and of covers and link
+ * previews for everyone. It never serves a response that is older than the last change in the database.
  */
 export class PageCache {
   readonly #entries = new Map<string, CacheEntry>()
@@ -119,7 +120,7 @@ function pageCacheKeyOf({ method, url = '', headers }: IncomingMessage, loopback
   if (isPicture) return { path, theme: 'system', loopback: false }
   const cookie = headers.cookie ?? null
   if (headers.authorization !== undefined || readCookie(cookie, 'session') !== null) return null
-  if (hasSeatCookie(cookie) || hasInvitationCookie(cookie)) return null
+  if (hasSeatCookie(cookie) || hasInvitationCookie(cookie) || hasAnyCodeCookie(cookie)) return null
   return { path, theme: themeOf(cookie), loopback }
 }
 

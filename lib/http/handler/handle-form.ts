@@ -2,7 +2,7 @@ import type { z } from 'zod'
 import type { Actor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { type Browser, identifyBrowser } from '#lib/http/browser-identity'
-import { correctAddressPrompt, saveFormDraft } from '#lib/http/form-drafts'
+import { saveFormDraft } from '#lib/http/form-drafts'
 import { limitRejectedFormSaves } from '#lib/http/rate-limits'
 import { requireRequestContext } from '#lib/http/request-context'
 import type { ApiRequest } from '#lib/http/request-url-and-headers'
@@ -195,10 +195,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     const cookies = browser.cookie ? [browser.cookie, ...own] : own
     if (kind === 'json') return redirectOrJsonResponse(status, cookies, null, json)
     if (spec.keepsDraftOnSuccess)
-      await saveFormDraft(browser.hash, spec.name, {
-        values: draftValuesOf(spec, data),
-        failure: correctAddressPrompt(),
-      })
+      await saveFormDraft(browser.hash, spec.name, { values: draftValuesOf(spec, data), failure: null })
     return to.startsWith('/') ? redirectOrJsonResponse(303, cookies, to) : externalRedirectPage(to, cookies)
   }
 

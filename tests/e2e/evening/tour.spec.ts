@@ -102,15 +102,14 @@ async function confirm() {
     mailbox.getByRole('list', { name: 'Emails' }).getByRole('link', { name: email }).click(),
   )
   await expect(mailbox.frameLocator('iframe').locator('body')).toContainText(code)
-  await tour.use('Code', (label) => visitor.getByLabel(label, { exact: true }).fill(code))
 
-  // The email's link leads to the same page.
   await mailbox.frameLocator('iframe').getByRole('link', { name: 'Review and confirm' }).click()
   await expect(button(mailbox, 'Confirm')).toBeVisible()
-  await expect(visitor).toHaveURL(mailbox.url())
-  await mailbox.close()
 
-  await tour.press(visitor, 'Confirm')
+  // The code leads where Confirm would.
+  await tour.use('Code', (label) => visitor.getByLabel(label, { exact: true }).fill(code))
+  await expect(visitor).toHaveURL(`${mailbox.url()}?done=confirm`)
+  await mailbox.close()
 
   await expectSeatSaved(visitor)
   await awaitSeatMail(visitor.request, email)

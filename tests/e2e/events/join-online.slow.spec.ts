@@ -8,6 +8,7 @@ import {
   awaitConfirmLink,
   awaitSeatMail,
   confirmSeat,
+  expectSeatSaved,
   saveSeatButton,
 } from '#tests/support/browser/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
@@ -272,15 +273,7 @@ test.describe('on a phone, before the event', () => {
     await expect(code).toBeInViewport({ ratio: 1 })
     expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
     await code.pressSequentially(await awaitConfirmCode(page.request, email))
-    await page.waitForURL(/\/rsvp\//)
-    for (const choice of ['Change details', 'Show my name on the event’s page']) {
-      const isOnTop = await page.getByText(choice).evaluate((element) => {
-        const { x, y, width, height } = element.getBoundingClientRect()
-        return element.contains(document.elementFromPoint(x + width / 2, y + height / 2))
-      })
-      expect(isOnTop, choice).toBe(true)
-    }
-    await confirmSeat(page)
+    await expectSeatSaved(page)
 
     await page.getByRole('link', { name: 'Vote on topics' }).click()
     await expect(page.getByRole('button', { name: 'Take back your vote for Clock skew' })).toBeVisible()
@@ -425,7 +418,7 @@ test('a guest corrects their address, asks for invitations, and joins with one p
   await expect(card.getByText(/spam folder/)).toBeHidden()
   await expect(card.getByText(/emails an hour/)).toBeHidden()
   await card.getByText(`No email at ${typo}?`).click()
-  await card.getByRole('link', { name: 'Wrong address?' }).click()
+  await card.getByRole('link', { name: 'Check the address and try again' }).click()
   await expect(card.getByLabel('Your name')).toHaveValue('Grace')
   await card.getByLabel('Email', { exact: true }).fill(email)
   await saveSeatButton(card).click()

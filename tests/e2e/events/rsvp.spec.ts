@@ -8,10 +8,12 @@ import {
   awaitSeatMail,
   confirmSeat,
   expectSeatSaved,
+  saveSeat,
   saveSeatButton,
 } from '#tests/support/browser/guest'
-import { sidewaysFindings } from '#tests/support/browser/looks'
-import { aMeeting } from '#tests/support/database/dump'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { rowsOf } from '#tests/support/database/rows'
 import { awaitMail, freshAddress, linkTo, readEvent } from '#tests/support/sites/site'
 
 for (const scripts of [true, false]) {
@@ -37,27 +39,32 @@ for (const scripts of [true, false]) {
 
       expect((await page.reload())?.headers()['cache-control']).toContain('no-store')
       expect(await (await request.get(page.url())).text(), 'in another browser').not.toContain('one-time-code')
-      expect(await (await page.request.get(`/events/${event.slug}`)).text()).not.toContain('one-time-code')
+      await page.goto(`/events/${event.slug}`)
+      await expect(page.getByLabel('Code', { exact: true })).toBeFocused()
+      expect(await (await request.get(page.url())).text(), 'for others').not.toContain('one-time-code')
 
       const code = await awaitConfirmCode(request, email)
       const enter = async (digits: string) => {
         await page.getByLabel('Code', { exact: true }).fill(digits)
-        if (!scripts) await page.getByRole('button', { name: 'Continue' }).click()
+        if (!scripts) await saveSeatButton(page).click()
       }
       await enter(code === '000000' ? '000001' : '000000')
       await expect(page.getByText('That’s not the right code. 4 tries left.')).toBeInViewport()
       if (scripts) await expect(page.getByLabel('Code', { exact: true })).toBeFocused()
       await enter(code)
-      await expect(page).toHaveURL(decodeURI(linkTo(first, '/rsvp/')))
-
-      await page.goto('/local/mail')
-      await page.getByRole('list', { name: 'Emails' }).getByRole('link', { name: email }).click()
-      await page.frameLocator('iframe').getByRole('link', { name: 'Review and confirm' }).click()
-      await expect(page).toHaveURL(linkTo(first, '/rsvp/'))
-      await expect(page.getByLabel('Your name')).toHaveValue('Grace')
-      await confirmSeat(page)
+      await expect(page).toHaveURL(`${decodeURI(linkTo(first, '/rsvp/'))}?done=confirm`)
       await expectSeatSaved(page)
       await expect(page).toHaveTitle(/^Your seat is saved · Your RSVP/)
+
+      await page.goto('/local/mail')
+      await page
+        .getByRole('list', { name: 'Emails' })
+        .getByRole('link', { name: email })
+        .filter({ hasText: 'Confirm your RSVP' })
+        .click()
+      await page.frameLocator('iframe').getByRole('link', { name: 'Review and confirm' }).click()
+      await expect(page).toHaveURL(linkTo(first, '/rsvp/'))
+      await expectSeatSaved(page)
 
       const invitation = await awaitSeatMail(request, email)
       const phone = await page.context().newPage()
@@ -149,4 +156,81 @@ test('an unknown URL answers 404 with a page', async ({ page, request }) => {
     expect(answer?.status(), address).toBe(404)
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
   }
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, timezoneId: 'Asia/Tokyo' })
+
+  test('a guest gets a seat with one button and the code, and loses nothing on the way', async ({ page, request }) => {
+    const [typo, email] = [freshAddress('garce'), freshAddress('grace')]
+    const seats = { mode: 'hybrid', place: 'Back room', separateSeats: true, capacity: 8, plusOnes: 1 }
+    const event = await aMeeting('One button and a code', { ...seats, questions: 'Lunch? Yes | No' })
+    const card = page.locator('#rsvp')
+    const code = card.getByLabel('Code', { exact: true })
+    const formValues = () =>
+      card
+        .locator('form')
+        .first()
+        .evaluate((form: HTMLFormElement) => [...new FormData(form)])
+
+    await page.goto(`/events/${event.slug}`)
+    await card.getByLabel('Your name').fill('Grace')
+    await card.getByLabel('Email', { exact: true }).fill(typo)
+    await card.getByLabel('In person').check()
+    await card.getByLabel('Online').check()
+    await card.getByLabel('Who’s coming?').selectOption('1')
+    await card.getByLabel('Lunch?').selectOption('No')
+    await card.getByLabel('What should we talk about?').fill('Node.js vs. <Deno>…')
+    await card.getByLabel('Invite me to future events too').check()
+    const typed = await formValues()
+
+    await page.locator('a[href="/conduct"]').first().tap()
+    await expect(card).toBeHidden()
+    await page.goBack()
+    await expect.poll(formValues).toEqual(typed)
+
+    await saveSeatButton(card).tap()
+    await card.getByText(`No email at ${typo}?`).tap()
+    await card.getByRole('link', { name: 'Check the address and try again' }).tap()
+    await expect(code).toBeHidden()
+    expect(await formValues()).toEqual(typed)
+    await expect(card.getByRole('alert')).toHaveCount(0)
+
+    await card.getByLabel('Email', { exact: true }).fill(email)
+    await saveSeatButton(card).tap()
+    await expect(code).toBeFocused()
+
+    await page.getByRole('link', { name: 'Propose a topic' }).first().tap()
+    await page.getByRole('link', { name: 'Save a seat' }).first().tap()
+    await expect(code).toBeFocused()
+    for (const part of [card.getByText('Check your email.'), code]) await expect(part).toBeInViewport({ ratio: 1 })
+    expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+
+    await card.getByLabel('Show my name').check()
+    await code.fill(await awaitConfirmCode(request, email))
+    await expect(page.getByRole('status').filter({ hasText: /seat is saved/ })).toBeInViewport()
+
+    const saved = 'SELECT mode, "plusOnes", named, "timeZone" FROM "Rsvp" WHERE "eventId" = $1'
+    expect(await rowsOf(await siteDatabase(), saved, [event.id])).toEqual([
+      { mode: 'online', plusOnes: 1, named: true, timeZone: 'Asia/Tokyo' },
+    ])
+  })
+
+  test('at a full event, the code leads to Confirm, which keeps the name checked', async ({ page, request }) => {
+    const email = freshAddress('grace')
+    const event = await aMeeting('Full before the code', { capacity: 1 })
+    await page.goto(`/events/${event.slug}#rsvp`)
+    await page.getByLabel('Your name').fill('Grace')
+    await page.getByLabel('Email', { exact: true }).fill(email)
+    await saveSeatButton(page).tap()
+    await saveSeat(request, event.slug, freshAddress('bo'))
+
+    await page.getByLabel('Show my name').check()
+    await page.getByLabel('Code', { exact: true }).fill(await awaitConfirmCode(request, email))
+    await expect(page.getByRole('button', { name: 'Join the waitlist' })).toBeInViewport({ ratio: 1 })
+    await expect(page.getByLabel('Show my name')).toBeChecked()
+
+    await page.goto(`/events/${event.slug}`)
+    await expect(page.getByLabel('Your name')).toBeVisible()
+  })
 })

@@ -201,7 +201,7 @@ it('keeps errors in the order of the fields', async () => {
   const browser = newId()
   const id = await saveFormDraft(browser, 'a-form', { values: {}, failure })
   const kept = await readDraft(browser, 'a-form', id)
-  expect(Object.keys(kept?.failure.fields ?? {})).toEqual(['venue', 'city', 'name'])
+  expect(Object.keys(kept?.failure?.fields ?? {})).toEqual(['venue', 'city', 'name'])
 })
 
 const browser = { accept: 'text/html,application/xhtml+xml' }

@@ -40,7 +40,7 @@ async function sendForm(route: typeof codeRoute, values: Record<string, string>)
 
   const form = route === codeRoute ? 'sign-in-code' : 'sign-in-link'
   const draft = await readDraft(browser.hash, form, searchParams.get('draft') ?? undefined)
-  return { path: pathname, error: draft?.failure.code, kept: draft?.values }
+  return { path: pathname, error: draft?.failure?.code, kept: draft?.values }
 }
 
 async function sendJson(route: typeof codeRoute, values: object): Promise<string> {

@@ -192,7 +192,7 @@ it('asks for another address if the provider’s isn’t admitted', async () => 
 
   const draft = await browser.draft(await browser.signIn('ana'))
   expect(draft?.values).toEqual({})
-  expect(draft?.failure.message).toContain('enter it here')
+  expect(draft?.failure?.message).toContain('enter it here')
 })
 
 it('does not let a removed person in', async () => {

@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { RsvpCard, type RsvpCardProps } from '#components/events/rsvp/rsvp-card.tsx'
 
 const event = { id: 'e', slug: 'chat', status: 'published', capacity: null, going: 1, mine: null, questions: [] }
@@ -112,13 +112,53 @@ it('shows a member which address gets the details, before and after their RSVP',
     expect(shown(change)).toMatch(/details to <bdi>ana@example.org<\/bdi>.*href="\/settings#address"/)
 })
 
-it('asks for the code while it works, also after the deadline, and otherwise for the link', () => {
-  const sent = (change: Partial<RsvpCardProps>) => shown({ member: null, sent: 'request', ...change })
-  const late = { ...event, rsvpsClosed: true } as unknown as RsvpCardProps['event']
-  expect(sent({ code: { state: 'open' }, event: late })).toMatch(/Already confirmed\?.*one-time-code/s)
-
-  for (const code of [null, { state: 'ended' } as const]) {
-    expect(sent({ code })).toMatch(/Open the link.*Already confirmed\?/s)
-    expect(sent({ code })).not.toContain('one-time-code')
+describe('after the form', () => {
+  const form = {
+    name: 'Ana',
+    email: 'ana@example.org',
+    topic: '',
+    mode: null,
+    plusOnes: 0,
+    answers: null,
+    subscribe: false,
   }
+  const open = { state: 'open', form, draft: null } as const
+  const sent = (change: object, code: RsvpCardProps['code'] = open) =>
+    shown({ member: null, sent: 'request', code, ...change })
+  const eventWith = (change: object) => ({ event: { ...event, plusOnes: 1, ...change } })
+
+  it('asks for the code while it works, also after the deadline, and otherwise for the link', () => {
+    expect(sent(eventWith({ rsvpsClosed: true }))).toMatch(/one-time-code.*Already confirmed\?/s)
+
+    for (const code of [null, { ...open, state: 'ended' } as const]) {
+      expect(sent({}, code)).toMatch(/Open the link.*Already confirmed\?/s)
+      expect(sent({}, code)).not.toContain('one-time-code')
+    }
+  })
+
+  it('says what the code will do', () => {
+    expect(sent({})).toMatch(/Enter the code to save your seat\. That may also sign you in\.<.*>Save my seat</s)
+    expect(sent(eventWith({ approves: true }))).toMatch(/to ask for a seat\..*An organizer approves.*>Ask for a seat</s)
+
+    const leadingToConfirm = [
+      sent(eventWith({ capacity: 1 })),
+      sent(eventWith({ capacity: 2 }), { ...open, form: { ...form, plusOnes: 1 } }),
+      sent({ board: { stage: 'closed' } }, { ...open, form: { ...form, topic: 'Leases' } }),
+    ]
+    for (const html of leadingToConfirm) expect(html).toMatch(/then confirm on the next page\..*>Continue</s)
+  })
+
+  it('doesn’t look finished, and offers the name unchecked above the field', () => {
+    for (const code of [open, null]) expect(sent({}, code)).not.toContain('notice-success')
+
+    expect(sent({})).toMatch(/name="named".*name="code"/s)
+    expect(sent({})).not.toContain('checked')
+  })
+
+  it('has one link in its fold', () => {
+    const [fold = ''] = /<details.*<\/details>/s.exec(sent({})) ?? []
+
+    expect(fold.match(/href="[^"]*"/g)).toEqual(['href="/events/chat?again=1#rsvp"'])
+    expect(fold).toMatch(/No email at <bdi>ana@example.org.*Check the address and try again/s)
+  })
 })

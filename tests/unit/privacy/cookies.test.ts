@@ -13,6 +13,7 @@ it('the privacy page lists every cookie that the code sets', () => {
       else if (given.startsWith('cookieNameOf(')) named.add('guest')
       else if (given.startsWith('`seat-')) named.add('seat')
       else if (given.startsWith('`rsvp-')) named.add('rsvp')
+      else if (given.startsWith('`code-')) named.add('code')
       else if (given === 'name') named.add(/const name = '([\w-]+)'/.exec(text)?.[1] ?? `unknown in ${path}`)
       else if (!given.startsWith('name: ')) named.add(`unknown in ${path}: ${given}`)
     }

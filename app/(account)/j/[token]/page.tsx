@@ -57,7 +57,7 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
           link={link}
           joinLabel={joinLabelOf(event.mode, Boolean(event.pools))}
           now={new Date()}
-          failure={draft?.failure}
+          failure={draft?.failure ?? undefined}
           isOutsider={isOutsider}
         >
           <AlertsOffer />

@@ -67,6 +67,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         draft={draft}
         board={board}
         movableVotes={page.movableVotes}
+        checkedNameWithCode={query.named === '1'}
         done={done}
         changeId={draft?.values.id || newId()}
         changing={query.change !== undefined || draft?.values.action === 'change'}

@@ -69,7 +69,7 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
           <EmailOutageNotice forSignIn />
           <FormErrors failure={draft?.failure} />
           <input type="hidden" name="request" value={String(request)} />
-          <SignInCodeField errors={draft?.failure.fields?.code} />
+          <SignInCodeField errors={draft?.failure?.fields?.code} />
           <SubmitButton wide>{t('Sign in')}</SubmitButton>
           <EmailLimitNote />
         </form>

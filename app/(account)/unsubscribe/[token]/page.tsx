@@ -33,7 +33,12 @@ export default async function UnsubscribePage({
   return (
     <Page width="narrow">
       <PageHeader title={t('Invitations to future events')} kicker={site.name} />
-      <UnsubscribeCard token={token} link={link} regular={await getRegularStateOfLink(link)} failure={draft?.failure} />
+      <UnsubscribeCard
+        token={token}
+        link={link}
+        regular={await getRegularStateOfLink(link)}
+        failure={draft?.failure ?? undefined}
+      />
       <StopSeriesList series={series} action={paths.api.stopSeries(token)} />
     </Page>
   )

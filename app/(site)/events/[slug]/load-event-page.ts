@@ -1,10 +1,8 @@
-import type { RsvpCodeView } from '#components/events/rsvp/rsvp-sent-notice.tsx'
 import { getTopicsAndGuests } from '#domains/board/queries-topics-and-guests'
 import { getMyMeetingLinkPath } from '#domains/events/meeting-links/meeting-links'
 import { getEventWithGuestCounts, getMyRsvpLink, type ManagedEvent } from '#domains/events/pages/queries'
 import { getVenuePhoto } from '#domains/events/pictures/queries'
 import { getEventRoles, getPublicTalkTopics } from '#domains/events/roles/queries'
-import { getRsvpCodeState } from '#domains/events/rsvp/code'
 import { getOwnDecline } from '#domains/events/rsvp/invitation'
 import { getCallAlternative, getJoinOption } from '#domains/events/rsvp/join-option'
 import { getOwnNameChoice } from '#domains/events/rsvp/name-choice'
@@ -23,9 +21,10 @@ import { resolveLinks } from '#domains/resources/mentions/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { currentBrowserHash, currentCookies, currentFormDraft, currentSentForm } from '#lib/http/current-request'
+import { currentCookies, currentFormDraft, currentSentForm } from '#lib/http/current-request'
 import { inParallel } from '#lib/in-parallel'
 import { paths } from '#lib/paths'
+import { loadAwaitedCode, loadCode, loadFormAsSent } from './load-sent-rsvp.ts'
 
 type QueryValue = string | string[] | undefined
 
@@ -35,6 +34,8 @@ type EventPageQuery = {
   draft?: QueryValue
   /** Which form has just sent an email: `1` is the RSVP form, `other` the same for someone else, `link` resends a link. */
   sent?: QueryValue
+  /** Asks for the RSVP form as this browser sent it. */
+  again?: QueryValue
   /** A member's answer, `yes` or `no`; `later` if they have changed it too often. */
   said?: QueryValue
   /** The answer to the offer of future events. */
@@ -57,9 +58,8 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
     gathering: getTopicsAndGuests(actor, event.id),
     subscribed: getIsSubscribed(actor),
     nameChoice: over || isActiveRsvp(event.mine?.state) ? null : getOwnNameChoice(actor, event.id),
-    rsvpDraft: currentFormDraft('rsvp', query.draft),
+    rsvpDraft: query.again && actor.kind === 'visitor' ? loadFormAsSent(event) : currentFormDraft('rsvp', query.draft),
     resendDraft: currentFormDraft('rsvp-again', query.draft),
-    code: query.sent === '1' ? loadCode(event.id, query.draft) : null,
     rsvpLink: getMyRsvpLink(actor, event),
     access: loadAccess(actor, event),
     directions: over ? '' : getDirections(eventForViewer),
@@ -78,8 +78,11 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
   const callAlternative = join || !event.pools ? null : await getCallAlternative(actor, event, remembered)
   const meetingIsOpen = isMeetingTime(stored, new Date())
 
-  const sentForm = query.sent === 'link' ? 'rsvp-again' : 'rsvp'
-  const sentTo = query.sent ? await currentSentForm(sentForm) : null
+  const somethingElseComesFirst =
+    over || actor.kind === 'member' || remembered || loaded.rsvpDraft || loaded.resendDraft
+  const awaitedCode = somethingElseComesFirst || query.sent ? null : await loadAwaitedCode(event.id)
+  const code = query.sent === '1' ? await loadCode(event.id, query.draft) : awaitedCode
+  const sentTo = query.sent === 'link' ? await currentSentForm('rsvp-again') : null
   const mailbox = env().mode === 'local' ? paths.localMail() : null
 
   const summary = event.summary ? await resolveLinks(event.summaryTree, { source: `event:${event.id}` }) : null
@@ -100,17 +103,11 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
     /** Only until the event is live. Then `join` has it. */
     onlineInstead: callAlternative?.onlineInstead,
     meetingIsOpen,
+    code,
     sentTo,
     mailbox,
     summary,
   }
-}
-
-async function loadCode(eventId: string, draftId: QueryValue): Promise<RsvpCodeView | null> {
-  const state = await getRsvpCodeState(eventId, await currentBrowserHash())
-  const draft = await currentFormDraft('rsvp-code', draftId)
-
-  return state && { state, errors: draft?.failure.fields?.code }
 }
 
 async function loadDraftPreview(actor: Actor, event: EventPageView): Promise<ManagedEvent | null> {

@@ -169,7 +169,7 @@ export function Rsvp({ page, viewer }: ViewerProps): ReactNode {
       {actor.kind === 'member' && event.moderates ? (
         <StillModerating giveBack={giveBack} actor={actor} event={event} email={actor.email} />
       ) : null}
-      {page.onlineInstead && !query.sent ? <WayToJoinOnline slug={event.slug} way={page.onlineInstead} /> : null}
+      {page.onlineInstead && !viewer.card.sent ? <WayToJoinOnline slug={event.slug} way={page.onlineInstead} /> : null}
       {actor.kind === 'member' && viewer.offersFutureEvents ? (
         <FutureEventsOffer eventId={event.id} email={actor.email} path={paths.event(event.slug)} chose={query.chose} />
       ) : null}

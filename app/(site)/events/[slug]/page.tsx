@@ -54,8 +54,6 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const actor = await currentActor()
   const { slug } = await params
   const query = await searchParams
-  // The field for the code is this browser's alone, so no cache may keep the page.
-  if (query.sent === '1') setTokenPagePrivacyHeaders()
 
   const found = await readEvent(slug)
   if (!found) return notFoundPage(t('We can’t find that event. It may have moved or been removed.'))
@@ -63,6 +61,9 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   if (found.slug !== slug) redirect(withCurrentQueryString(paths.event(found.slug), query))
 
   const page = await loadEventPage(actor, found, query)
+  // The code's step and the form as it was sent are this browser's alone, so no cache may keep the page.
+  if (page.code || query.sent === '1' || query.again) setTokenPagePrivacyHeaders()
+
   const viewer = viewerStateOf(page, { rsvp: saveSeat, cancel: cancelSeat, undo: undoCancel })
   const { event, site, preview, past, over, join, gathering, fromEarlierEvents } = page
   const lastTime = fromEarlierEvents?.lastTime

@@ -31,7 +31,7 @@ export function viewerStateOf(page: EventPageData, actions: MemberRsvpActions): 
     card,
     live,
     shortcut,
-    summaryComesFirst: mayRsvp || page.over,
+    summaryComesFirst: (mayRsvp && !page.code) || page.over,
     cardComesLast: shortcut !== null && join === null,
     cardIsSecondChoice: (live || join !== null) && join?.kind !== 'get-link',
     offersFutureEvents: query.said === 'yes' || Boolean(query.chose),
@@ -39,8 +39,8 @@ export function viewerStateOf(page: EventPageData, actions: MemberRsvpActions): 
   }
 }
 
-function hasJustSentForm({ query, rsvpDraft, resendDraft }: EventPageData): boolean {
-  return Boolean(query.sent || rsvpDraft || resendDraft)
+function hasJustSentForm({ query, code, rsvpDraft, resendDraft }: EventPageData): boolean {
+  return Boolean(query.sent || code || rsvpDraft || resendDraft)
 }
 
 /** A phone's first screen has no room for the RSVP form, so a button links to the form below the description. */
@@ -60,7 +60,7 @@ function rsvpCardOf(page: EventPageData, actions: MemberRsvpActions): RsvpCardPr
     draft: page.rsvpDraft,
     againDraft: page.resendDraft,
     lacksCall: join?.kind === 'get-link' || join?.kind === 'email-link',
-    sent: sentEmailOf(query),
+    sent: sentEmailOf(page),
     sentTo: page.sentTo,
     code: page.code,
     later: query.said === 'later',
@@ -87,7 +87,8 @@ function memberOf(page: EventPageData, actions: MemberRsvpActions): RsvpCardProp
   }
 }
 
-function sentEmailOf({ sent }: EventPageData['query']): RsvpCardProps['sent'] {
+function sentEmailOf({ query: { sent }, code }: EventPageData): RsvpCardProps['sent'] {
+  if (code) return 'request'
   if (sent === undefined) return null
 
   return sent === 'link' || sent === 'other' ? sent : 'request'

@@ -4,6 +4,7 @@ import { repeats, weekdays } from '#domains/events/recurrence/rules'
 import { ownSettingNames } from '#domains/events/recurrence/rules-inherited-settings'
 import { eventStatuses } from '#domains/events/rules-status'
 import {
+  confirmByCodeFields,
   eventListQuery,
   eventModes,
   resendLinkBody,
@@ -78,10 +79,13 @@ export const openLinkByCode = operation({
   tag: 'events',
   access: 'link-holders',
   summary:
-    'Exchanges the six-digit code in an email for the token of its link, in the browser that sent the RSVP form. Confirms nothing. An RSVP that was requested with JSON has no code.',
+    'Exchanges the six-digit code in an email for the token of its link, in the browser that sent the RSVP form. Confirms nothing, except for a form with `confirm`. An RSVP that was requested with JSON has no code.',
   form: true,
   params: slugParams,
-  body: z.object({ code: emailedCode.describe('The six-digit code from the email. Spaces are ignored.') }),
+  body: z.object({
+    code: emailedCode.describe('The six-digit code from the email. Spaces are ignored.'),
+    ...confirmByCodeFields,
+  }),
   examples: [{ code: '123456' }],
   answers: { 200: z.strictObject({ token: z.string() }) },
   refusals: { 404: ['no-such-event'], 409: ['code-ended'], 422: ['wrong-code'] },

@@ -173,6 +173,8 @@ export type RsvpLinkView = {
     /** The active RSVP that this address already has for the event. Confirming doesn't add a second one. */
     rsvp: { state: GuestState; plusOnes: number } | null
   } | null
+  /** Whether the address has an active RSVP for the event, from this link or not, and with a name or not. */
+  addressHasRsvp: boolean
   topic: string
   mode: SeatMode | null
   plusOnes: number
@@ -228,6 +230,7 @@ export async function getRsvpLinkPageData(actor: Actor, token: string): Promise<
     email: link.email,
     name: person?.name || request?.name || '',
     known: person?.name && awaitsConfirm ? existingGuestDetailsOf(person, rsvpOfAddress, request.name) : null,
+    addressHasRsvp: Boolean(person && rsvpOfAddress && isActiveRsvp(guestState(rsvpOfAddress, person))),
     place: event.mine?.place ?? null,
     first,
     mayActForGuest,

@@ -10,9 +10,10 @@ import type { RsvpRequest } from '#lib/db/generated/client'
 import { fail, ok, type Result } from '#lib/result'
 import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
+import { findLatestRequestOfBrowser } from './store.ts'
 
-// The code in “Confirm your RSVP” opens that email's link in the browser that sent the form. Anyone can type an address,
-// so until the right code, no answer depends on its owner, on its emails, or on a Confirm elsewhere (rule 4).
+// The code in “Confirm your RSVP” stands for that email's link, in the browser that sent the form. Anyone can type an
+// address, so until the right code, no answer depends on its owner, on its emails, or on a Confirm elsewhere (rule 4).
 
 /** What a request stores of its browser. It matches nothing that other tables store of the same browser. */
 export function browserKeyOf(browserHash: string): string {
@@ -35,8 +36,16 @@ export async function readCodeForMail(tx: Tx, { id, eventId, browser }: RsvpRequ
   return open.some((code) => code.id === id) ? signInCodeFor(id) : null
 }
 
-/** Returns the token of the link in the email with this code. Any of the browser's emails about the event will do. */
-export async function exchangeRsvpCode(slug: string, typed: string, browserHash: string): Promise<Result<string>> {
+export type RightCode = {
+  eventId: string
+  /** The token of the link in the same email. */
+  token: string
+  /** False if the browser has sent the event's form again since. */
+  isOfLatestForm: boolean
+}
+
+/** Finds the link in the email with this code. Any of the browser's emails about the event will do. */
+export async function exchangeRsvpCode(slug: string, typed: string, browserHash: string): Promise<Result<RightCode>> {
   const event = await findEventBySlug(slug)
   if (!event) return noSuchEvent()
 
@@ -51,7 +60,11 @@ export async function exchangeRsvpCode(slug: string, typed: string, browserHash:
       const isRight =
         isSignInCodeFor(id, typed) &&
         (await wasMailSent(tx, { kind: 'rsvp-request', to: email, payload: { requestId: id } }))
-      if (isRight) return ok(rsvpToken({ id, event, person: { email }, generation: 0 }))
+      if (!isRight) continue
+
+      const latest = await findLatestRequestOfBrowser(tx, event.id, browser)
+      const token = rsvpToken({ id, event, person: { email }, generation: 0 })
+      return ok({ eventId: event.id, token, isOfLatestForm: latest?.id === id })
     }
 
     return refuseWrongCode(tx, open)

@@ -104,7 +104,7 @@ export async function requestRsvp(
   input: RsvpRequestInput,
   guestOnBoard: (eventId: string) => string | null = () => null,
   browserHash: string | null = null,
-): Promise<Result<null>> {
+): Promise<Result<{ eventId: string }>> {
   const request = await checkRsvpRequest(slug, input)
   if (!request.ok) return request
 
@@ -116,7 +116,7 @@ export async function requestRsvp(
     })
     await enqueueMail(tx, { kind: 'rsvp-request', to: input.email, payload: { requestId }, limit: 'request' })
 
-    return ok(null)
+    return ok({ eventId: request.value.eventId })
   })
 }
 

@@ -61,6 +61,15 @@ export async function findRsvpRequests(tx: Tx, ids: string[]): Promise<RsvpReque
   return tx.rsvpRequest.findMany({ where: { id: { in: ids } } })
 }
 
+/** @param browser - a result of `browserKeyOf` */
+export async function findLatestRequestOfBrowser(
+  tx: Tx,
+  eventId: string,
+  browser: string,
+): Promise<RsvpRequest | null> {
+  return tx.rsvpRequest.findFirst({ where: { eventId, browser }, orderBy: { createdAt: 'desc' } })
+}
+
 export async function markRsvpRequestsConfirmed(
   tx: Tx,
   confirmed: readonly { requestId: string; rsvpId: string }[],

@@ -52,7 +52,7 @@ export default async function SignInLinkPage({
               autoComplete="name"
               required
               defaultValue={(draft ?? offered)?.values.name}
-              errors={draft?.failure.fields?.name}
+              errors={draft?.failure?.fields?.name}
             />
           ) : null}
           <StickyButtons>

@@ -3,6 +3,8 @@ import { guestIdFromCookie } from '#domains/board/context/guest-cookie'
 import { askForSeat } from '#domains/events/pages/api'
 import { checkRsvpRequest, requestRsvp } from '#domains/events/rsvp/commands'
 import { checkFormAddress } from '#domains/people/person/membership'
+import { signInMinutes } from '#domains/people/person/rules'
+import { makeCodeCookie } from '#lib/http/code-cookie'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { bodyKind } from '#lib/http/handler/read-request-body'
 import { limitEmailRequests } from '#lib/http/rate-limits'
@@ -19,7 +21,6 @@ export const POST = handleForm(
     name: 'rsvp',
     screen: screenEmailRequest,
     validate: ({ params, body }) => checkRsvpRequest(params.slug, body),
-    keepsDraftOnSuccess: true,
     back: ({ slug }) => paths.event(slug),
   },
   async ({ actor, params, body, address, browser, request }) => {
@@ -37,6 +38,7 @@ export const POST = handleForm(
 
     // Members use this form only to RSVP for someone else, so they get a differently worded confirmation.
     const sent = actor.kind === 'member' ? paths.rsvpSentToOther : paths.rsvpSent
-    return ok({ to: `${sent(params.slug)}#rsvp`, status: 202, json: {} })
+    const awaitsCode = codeBrowser ? [makeCodeCookie(done.value.eventId, signInMinutes * 60)] : []
+    return ok({ to: `${sent(params.slug)}#rsvp`, status: 202, json: {}, cookies: awaitsCode })
   },
 )

@@ -1,15 +1,30 @@
 import { openLinkByCode } from '#domains/events/pages/api'
 import { exchangeRsvpCode } from '#domains/events/rsvp/code'
-import { handleForm } from '#lib/http/handler/handle-form'
+import { forgetCodeCookie } from '#lib/http/code-cookie'
+import { type FormResult, handleForm } from '#lib/http/handler/handle-form'
+import { bodyKind } from '#lib/http/handler/read-request-body'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
+import { confirmIfPlain } from './confirm-if-plain.ts'
 
-/** Leads from the code in “Confirm your RSVP” to that email's link. It confirms nothing, and signs no one in. */
+/** Leads from the code in “Confirm your RSVP” to that email's link. Only a form with `confirm` may also confirm. */
 export const POST = handleForm(
   openLinkByCode,
   { name: 'rsvp-code', back: ({ slug }) => `${paths.rsvpSent(slug)}#rsvp`, neverStore: ['code'] },
-  async ({ params, body, browser }) => {
-    const token = await exchangeRsvpCode(params.slug, body.code, browser.hash)
-    return token.ok ? ok({ to: paths.rsvp(token.value), json: { token: token.value } }) : token
+  async (call) => {
+    const { params, body, browser, request } = call
+    const code = await exchangeRsvpCode(params.slug, body.code, browser.hash)
+    if (!code.ok) return code
+
+    const { token, eventId } = code.value
+    const mayConfirm = body.confirm && bodyKind(request) === 'form'
+    const next: FormResult = mayConfirm
+      ? await confirmIfPlain(call, code.value)
+      : { to: paths.rsvp(token), json: { token } }
+
+    return ok({
+      ...next,
+      cookies: [...(next.cookies ?? []), ...forgetCodeCookie(request.headers.get('cookie'), eventId)],
+    })
   },
 )

@@ -1,0 +1,28 @@
+import { guestTopics } from '#domains/board/commands-carry-over'
+import { tryMoveVotes } from '#domains/board/commands-move-votes'
+import { runRsvpLinkAction } from '#domains/events/rsvp/commands-link-actions'
+import type { RsvpAction } from '#domains/events/schema'
+import type { Actor } from '#lib/auth/actor'
+import { sessionCookie } from '#lib/auth/session'
+import { knownBrowserCookie } from '#lib/auth/signed-in-before-cookie'
+import type { FormResult } from '#lib/http/handler/handle-form'
+import type { ApiRequest } from '#lib/http/request-url-and-headers'
+import { paths } from '#lib/paths'
+import { ok, type Result } from '#lib/result'
+
+/** Does what a button on the page of an RSVP link does, and leads back to that page. */
+export async function actByRsvpLink(
+  { actor, request }: { actor: Actor; request: ApiRequest },
+  token: string,
+  action: RsvpAction,
+): Promise<Result<FormResult>> {
+  const userAgent = request.headers.get('user-agent') ?? ''
+  const done = await runRsvpLinkAction(actor, token, action, { userAgent, topics: guestTopics })
+  if (!done.ok) return done
+
+  const { session, voteMove, outcome = action.action } = done.value
+  if (voteMove) await tryMoveVotes(voteMove)
+
+  const cookies = session ? [await sessionCookie(session.id), knownBrowserCookie(session.email)] : []
+  return ok({ to: `${paths.rsvp(token)}?done=${outcome}`, json: { done: action.action }, cookies })
+}
