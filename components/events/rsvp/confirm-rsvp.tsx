@@ -110,7 +110,7 @@ export function ConfirmRsvpPage(props: Props): ReactNode {
   )
 }
 
-/** A summary of the RSVP form, with the Confirm button. The fields are collapsed unless one needs attention. */
+/** A summary of the RSVP form, with the Confirm button. */
 function ConfirmForm({ token, link, draft, board, movableVotes, checkedNameWithCode, signedInAs }: Props): ReactNode {
   // If the guest already has an RSVP, Confirm keeps its kind of seat, and its plus-ones have a field of their own.
   const isNew = !link.known?.rsvp
@@ -120,7 +120,7 @@ function ConfirmForm({ token, link, draft, board, movableVotes, checkedNameWithC
   return (
     <RsvpActionForm token={token} action="confirm">
       <TimeZoneField />
-      {/* Right below the notice about the name. Any lower, a phone's sticky buttons would cover it. */}
+      {/* Right below the notice about the name. */}
       {isNew && link.mayActForGuest && link.known?.otherName ? (
         <TypedNameField name={link.known.otherName} draft={draft} />
       ) : null}
@@ -137,65 +137,64 @@ function ConfirmForm({ token, link, draft, board, movableVotes, checkedNameWithC
       </p>
       {isTopicLost ? <p>{t('The board is closed, so we can’t add your topic.')}</p> : null}
       {link.mayActForGuest ? null : <SignInToEdit link={link} />}
-      <div className="group/details grid gap-2">
-        <ul className="font-semibold wrap-anywhere group-has-open/details:hidden">
-          {rsvpSummaryLines(shown).map(([first, second]) => (
-            <li key={`${first} ${second}`}>
-              <bdi>{first}</bdi> {second ? <bdi>{second}</bdi> : null}
-            </li>
-          ))}
-        </ul>
-        <details
-          className="fold not-has-[input,select]:hidden"
-          open={draft !== null || !isFormComplete(link.event, link)}
-        >
-          <summary>{t('Change details')}</summary>
-          <div className="mt-3 grid gap-5">
-            {isNew && link.event.pools ? (
-              <InPersonOrOnlineField
-                pools={link.event.pools}
-                scope="field"
-                chosen={draft?.values.mode ?? link.mode}
-                errors={draft?.failure?.fields?.mode}
-              />
-            ) : null}
-            <PlusOnesField
-              most={isNew ? link.event.plusOnes : 0}
-              seats={link.event}
-              chosen={draft?.values.plusOnes ?? link.plusOnes}
-              errors={draft?.failure?.fields?.plusOnes}
-            />
-            <QuestionFields questions={link.event.questions} answers={link.answers ?? []} draft={draft} />
-            {link.mayActForGuest ? (
-              <NameAndTopicFields
-                link={link}
-                draft={draft}
-                board={board}
-                topicLabel={t('What should we talk about?')}
-              />
-            ) : null}
-            {link.subscribe ? (
-              <>
-                {/* Browsers send nothing for an unchecked checkbox, so this field sends "off" instead. */}
-                <input type="hidden" name="subscribe" value="off" />
-                <Checkbox
-                  name="subscribe"
-                  label={t('Invite me to future events too')}
-                  hint={t('Invitations, and sometimes news. Unsubscribe anytime.')}
-                  defaultChecked={draft?.values.subscribe !== 'off'}
-                />
-              </>
-            ) : null}
-          </div>
-        </details>
-      </div>
+      <ul className="font-semibold wrap-anywhere [form:has(details[open])>&]:hidden">
+        {rsvpSummaryLines(shown).map(([first, second]) => (
+          <li key={`${first} ${second}`}>
+            <bdi>{first}</bdi> {second ? <bdi>{second}</bdi> : null}
+          </li>
+        ))}
+      </ul>
       <StickyButtons>
+        <ChangeDetails link={link} draft={draft} board={board} />
         <SavedPlusOnesField link={link} draft={draft} />
         {movableVotes ? <MoveVotesField votes={movableVotes} draft={draft} /> : null}
         <ShowNameFields choice={link.nameChoice} draft={draft} startsChecked={checkedNameWithCode} />
         <SubmitButton wide>{full && !link.event.approves ? t('Join the waitlist') : t('Confirm')}</SubmitButton>
       </StickyButtons>
     </RsvpActionForm>
+  )
+}
+
+/** The RSVP form's fields, collapsed unless one needs attention. */
+function ChangeDetails({ link, draft, board }: Pick<Props, 'link' | 'draft' | 'board'>): ReactNode {
+  const isNew = !link.known?.rsvp
+
+  return (
+    <details className="fold not-has-[input,select]:hidden" open={draft !== null || !isFormComplete(link.event, link)}>
+      <summary>{t('Change details')}</summary>
+      <div className="my-3 grid gap-5">
+        {isNew && link.event.pools ? (
+          <InPersonOrOnlineField
+            pools={link.event.pools}
+            scope="field"
+            chosen={draft?.values.mode ?? link.mode}
+            errors={draft?.failure?.fields?.mode}
+          />
+        ) : null}
+        <PlusOnesField
+          most={isNew ? link.event.plusOnes : 0}
+          seats={link.event}
+          chosen={draft?.values.plusOnes ?? link.plusOnes}
+          errors={draft?.failure?.fields?.plusOnes}
+        />
+        <QuestionFields questions={link.event.questions} answers={link.answers ?? []} draft={draft} />
+        {link.mayActForGuest ? (
+          <NameAndTopicFields link={link} draft={draft} board={board} topicLabel={t('What should we talk about?')} />
+        ) : null}
+        {link.subscribe ? (
+          <>
+            {/* Browsers send nothing for an unchecked checkbox, so this field sends "off" instead. */}
+            <input type="hidden" name="subscribe" value="off" />
+            <Checkbox
+              name="subscribe"
+              label={t('Invite me to future events too')}
+              hint={t('Invitations, and sometimes news. Unsubscribe anytime.')}
+              defaultChecked={draft?.values.subscribe !== 'off'}
+            />
+          </>
+        ) : null}
+      </div>
+    </details>
   )
 }
 

@@ -131,6 +131,16 @@ const expectInSight = (element: Locator) => expect.poll(() => isInSight(element)
 
 const anchorAndItsButton = (hash: string) => [hash, `:is(${hash}, [aria-labelledby="${hash.slice(1)}"]) .button`]
 
+/** The fields that come before a form's sticky buttons, even if that puts the buttons below the first screen. */
+const fieldsAboveButtons = (page: Page) =>
+  page
+    .locator('form:has(> .sticky-buttons)')
+    .locator(':is(input, select):is(:not(.sticky-buttons *), details *)')
+    .filter({ visible: true })
+
+const buttonsStick = (page: Page) =>
+  page.locator('.sticky-buttons').evaluate((buttons) => getComputedStyle(buttons).position === 'sticky')
+
 /** Opens each link in a browser without cookies, and describes what is out of sight. */
 async function findHiddenButtons(page: Page, some: typeof links): Promise<string[]> {
   const findings: string[] = []
@@ -139,6 +149,11 @@ async function findHiddenButtons(page: Page, some: typeof links): Promise<string
     // A link that differs only by its fragment would not load the page again.
     await page.goto('about:blank')
     expect((await page.goto(url.href))?.status(), kind).toBe(200)
+
+    if ((await fieldsAboveButtons(page).count()) > 0) {
+      if (await buttonsStick(page)) findings.push(`${kind}, /${pageKindOf(url)}: the buttons can cover a field`)
+      continue
+    }
 
     const selectors = url.hash ? anchorAndItsButton(url.hash) : (buttonsOfPages[pageKindOf(url)] ?? [])
     const elements = selectors.map((selector) => page.locator(selector).filter({ visible: true }).first())
@@ -151,10 +166,33 @@ async function findHiddenButtons(page: Page, some: typeof links): Promise<string
   return findings
 }
 
-test('the page of every emailed link has its buttons in the first screen', async ({ page }) => {
+test('the page of every emailed link has its buttons in the first screen, or after its fields', async ({ page }) => {
   expect([...new Set(links.map(({ url }) => pageKindOf(url)))].toSorted()).toEqual(Object.keys(buttonsOfPages))
 
   expect(await findHiddenButtons(page, links)).toEqual([])
+})
+
+test('an invitation and Confirm have their buttons in the first screen until they show a field', async ({ page }) => {
+  const invitation = linkOf('event-announced', 'invitation')
+  await page.goto(invitation)
+  const person = await page.locator('main .card strong').first().textContent()
+  const ask = 'UPDATE "Event" SET questions = $2, "plusOnes" = $3 WHERE id = $1'
+  await site.client.query(ask, [world.event.id, '', 0])
+  await insert(site, 'Person', { id: newId(), email: person, name: 'Kim' })
+
+  await page.reload()
+  for (const button of await page.locator('.sticky-buttons .button').all()) await expectInSight(button)
+
+  await page.goto(linkOf('rsvp-request', 'rsvp'))
+  await expectInSight(page.locator('main .button-primary'))
+  const fold = page.getByText(inGerman('Change details'))
+  for (const choice of [fold, page.locator('[name=named][type=checkbox]')]) await expectInSight(choice)
+  await fold.click()
+  await expect(fieldsAboveButtons(page).first()).toBeVisible()
+  expect(await buttonsStick(page)).toBe(false)
+
+  await site.client.query(ask, [world.event.id, longEvent.questions, 2])
+  await site.client.query('DELETE FROM "Person" WHERE email = $1', [person])
 })
 
 test('Join is in the first screen once the call is open', async ({ page }) => {
