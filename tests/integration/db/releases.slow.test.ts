@@ -63,7 +63,19 @@ async function open(release: string) {
 }
 
 // old-backup.test.ts has this test for 0.1.0.
-const publicReleases = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0']
+const publicReleases = [
+  '0.2.0',
+  '0.3.0',
+  '0.4.0',
+  '0.5.0',
+  '0.6.0',
+  '0.8.0',
+  '0.9.0',
+  '0.10.0',
+  '0.11.0',
+  '0.12.0',
+  '0.13.0',
+]
 
 it.each(publicReleases)('opens a backup of %s with all rows, as a public site', async (release) => {
   const { url } = await open(release)
@@ -828,4 +840,34 @@ it('sends the email that 0.12.0 queued for a regular who unsubscribed', async ()
   await deliver()
 
   expect(await mailbox('uma@example.org')).toMatchObject([{ subject: 'We’ve stopped saving you seats' }])
+})
+
+describe.each([
+  ['backup', () => open('0.13.0')],
+  ['export', () => importExport('0.13.0')],
+])('the %s of 0.13.0', (_, load) => {
+  it('keeps its records, who wants no reminders, and the start of an event in Vancouver', async () => {
+    const { organizer } = await load()
+
+    await expectRecordsOf('0.13.0', 27, organizer)
+    expect(await db().person.findMany({ where: { wantsReminders: false } })).toMatchObject([{ name: 'Mia' }])
+    expect(await eventCalled('Six digits')).toMatchObject({ startsAt: new Date('2099-01-16T01:00Z') })
+  })
+})
+
+it('keeps which takeaway was cut from notes of 0.13.0, and which is new', async () => {
+  const { organizer } = await open('0.13.0')
+
+  const { missing } = valued(await getNotesForEditor(organizer, (await eventCalled('Cut and late')).id))
+
+  expect(missing).toMatchObject([
+    { line: { text: 'Vinegar leaves a smell' }, wasInNotes: true },
+    { line: { text: 'Buy a water filter' }, wasInNotes: false },
+  ])
+})
+
+it('keeps which zone rules a site of 0.13.0 had', async () => {
+  await open('0.13.0')
+
+  expect(await db().zoneRules.findMany()).toMatchObject([{ version: '2026f' }])
 })
