@@ -11,7 +11,7 @@ import {
   webAddress,
 } from '#lib/text/schemas'
 import { isValidDateString } from '#lib/time/dates'
-import { timeZone } from '#lib/time/zone-input'
+import { programTimeZone, timeZone } from '#lib/time/zone-input'
 import { t, tField, tLater } from '#lib/translation/t'
 import { plusOnes, settingFields, settingsUnusedIn } from './schema-settings.ts'
 
@@ -108,7 +108,7 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
       'Whether to subscribe to future events. Defaults to the choice in the RSVP form.',
     ),
     ...nameChoiceFields,
-    timeZone: optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.'),
+    timeZone: optional(programTimeZone).catch(undefined).describe('The guest’s time zone, for times in emails.'),
   }),
   z.object({
     action: z.literal('change'),
@@ -246,6 +246,7 @@ export const seriesParams = z.object({ seriesId: id })
 export const eventPatch = z
   .strictObject({
     ...eventFields.shape,
+    timeZone: programTimeZone,
     summary: clearable(eventFields.shape.summary.unwrap()),
     links: clearable(eventFields.shape.links.unwrap()),
   })
