@@ -1,9 +1,10 @@
 import type { ServerResponse } from 'node:http'
 import sharp from 'sharp'
-import { beforeEach, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import type { EditableEvent } from '#domains/events/edit/view'
 import { queueMessageMails } from '#domains/events/messages/commands'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
+import { createSeries } from '#domains/events/series/commands'
 import { maxPictureBytes } from '#domains/site/pictures/rules'
 import { createBoardIfMissing } from '#domains/site/store-create-board'
 import { newAccessToken } from '#lib/auth/access-token'
@@ -16,6 +17,7 @@ import { newId } from '#lib/ids'
 import { deliver, jobs, mailbox, outbox } from '#tests/integration/support/mails'
 import { aSubscriber, threeEvents } from '#tests/integration/support/three-events'
 import { aMember, anEvent, valued } from '#tests/support/community/factories'
+import { seriesInput } from '#tests/support/community/series'
 import * as ownRoles from '../../../app/api/events/[slug]/roles/route.ts'
 import * as announcement from '../../../app/api/organize/events/[eventId]/announcement/route.ts'
 import * as cover from '../../../app/api/organize/events/[eventId]/cover/route.ts'
@@ -136,6 +138,64 @@ it('writes, tries out, schedules, stops and sends a message, and says who got it
     messages: [{ id: which.messageId, subject: text.subject, state: 'sent', at: expect.any(String), mailed: 1 }],
     recipients: { going: 1, waitlist: 0, last: 0, subscribers: 0, unanswered: 0 },
     tags: [],
+  })
+})
+
+describe('a scheduled message', () => {
+  const inRoom = { mode: 'in-person', place: 'Main Stret 12' }
+
+  async function schedule(eventId: string) {
+    const text = { subject: 'Bring a mug', markdown: 'We have no cups.', going: true }
+    const later = { date: '2099-01-07', time: '09:00' }
+    expect(await ask(message.POST, { eventId, messageId: newId() }, { action: 'send', ...text, ...later })).toBeNull()
+  }
+
+  async function aSeriesWithGuest() {
+    const { id: seriesId } = valued(await createSeries(olga, seriesInput({ ...inRoom, ahead: '1' })))
+    const { id: eventId } = await db().event.findFirstOrThrow({ where: { seriesId } })
+    valued(await rsvpAsMember(await aMember('Ana'), eventId))
+
+    const replace = async (route: typeof written | typeof oneSeries, change: object) => {
+      const read = (await ask(route.GET, { seriesId, eventId })) as object
+      expect(await ask(route.POST, { seriesId, eventId }, { ...read, ...change })).toBeNull()
+    }
+    const edits = {
+      patch: (change: object) => ask(written.PATCH, { eventId }, change),
+      replacement: (change: object) => replace(written, change),
+      'series edit': (change: object) => replace(oneSeries, change),
+    }
+    return { eventId, edits }
+  }
+
+  const countScheduled = () => db().guestMessage.count({ where: { sendAt: { not: null } } })
+
+  describe.each(['patch', 'replacement', 'series edit'] as const)('after a %s', (how) => {
+    it.each([
+      ['stays', { place: 'Main Street 12' }, {}],
+      ['stays', { place: '9 Elm Road' }, { samePlace: false }],
+      ['stays', { mode: 'hybrid' }, {}],
+      ['stops', { startTime: '17:00' }, {}],
+    ])('%s for %j %j', async (outcome, change, choices) => {
+      const { eventId, edits } = await aSeriesWithGuest()
+      await schedule(eventId)
+
+      await edits[how]({ ...change, ...choices })
+
+      expect(await ask(written.GET, { eventId })).toMatchObject(change)
+      expect(await countScheduled()).toBe(outcome === 'stays' ? 1 : 0)
+    })
+  })
+
+  it('stays when a restored event gets the new place of its series', async () => {
+    const { eventId, edits } = await aSeriesWithGuest()
+    expect(await ask(status.POST, { eventId }, { action: 'cancel', reason: 'The room is closed.' })).toBeNull()
+    await edits['series edit']({ place: '9 Elm Road' })
+    await schedule(eventId)
+
+    expect(await ask(status.POST, { eventId }, { action: 'restore' })).toBeNull()
+
+    expect(await ask(written.GET, { eventId })).toMatchObject({ place: '9 Elm Road' })
+    expect(await countScheduled()).toBe(1)
   })
 })
 

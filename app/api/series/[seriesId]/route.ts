@@ -1,3 +1,4 @@
+import { programChoicesOf } from '#domains/events/changes/schema'
 import { editSeries, readSeries } from '#domains/events/pages/api'
 import * as commands from '#domains/events/series/commands'
 import { getEditableSeries } from '#domains/events/series/queries'
@@ -10,7 +11,8 @@ export const GET = handle(readSeries, ({ actor, params }) => getEditableSeries(a
 export const POST = handle(
   editSeries,
   ({ actor, params, body: { revision, emailGuests, emailInvited, note, samePlace, ...series } }) =>
-    runActionAs(actor, (organizer) =>
-      commands.editSeries(organizer, params.seriesId, revision, series, { emailGuests, emailInvited, note, samePlace }),
-    ),
+    runActionAs(actor, (organizer) => {
+      const choices = programChoicesOf({ emailGuests, emailInvited, note, samePlace })
+      return commands.editSeries(organizer, params.seriesId, revision, series, choices)
+    }),
 )

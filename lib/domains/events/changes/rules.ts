@@ -145,6 +145,17 @@ function leavesItsPlace(before: EventVersion, after: EventVersion): boolean {
   return from !== null && !isPlaceUndecided(from) && from !== placeWithoutMapLink(after.place)
 }
 
+const movesToOtherPlace = (before: EventVersion, after: EventVersion, { samePlace }: Choices): boolean =>
+  leavesItsPlace(before, after) && !samePlace
+
+function outdatesScheduledMessages(before: EventVersion, after: EventVersion, choices: Choices): boolean {
+  if (+before.startsAt !== +after.startsAt) return true
+  // Our forms list the messages that will stop. A program isn't told, and would still count on them.
+  if (choices.isFromProgram) return false
+
+  return movesToOtherPlace(before, after, choices) || before.mode !== after.mode
+}
+
 /** The kind of change that emails and webhooks report. */
 type ChangeKind = 'published' | 'changed' | 'cancelled' | 'restored'
 
@@ -170,9 +181,9 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const opens = isUpcoming && before.status !== 'published'
   const closes = before.status === 'published' && after.status !== 'published'
   const isMoved = +before.startsAt !== +after.startsAt
-  const hasNewTimeOrPlace = isMoved || (leavesItsPlace(before, after) && !choices.samePlace)
+  const hasNewTimeOrPlace = isMoved || movesToOtherPlace(before, after, choices)
   const isOutdated = ({ sendAt }: { sendAt: Date | null }) =>
-    (hasNewTimeOrPlace || before.mode !== after.mode) && sendAt !== null && sendAt > now
+    outdatesScheduledMessages(before, after, choices) && sendAt !== null && sendAt > now
   const isRepeated = (reminder: Reminder) =>
     guests.some((guest) => {
       const remindedStart = guest[`${reminder}Reminder`]

@@ -23,4 +23,7 @@ export const choiceFields = {
 }
 
 export const choicesBody = z.object(choiceFields)
-export type Choices = Partial<z.output<typeof choicesBody>>
+export type Choices = Partial<z.output<typeof choicesBody>> & { isFromProgram?: true }
+
+/** The choices of a request to the API. */
+export const programChoicesOf = (sent: Choices): Choices => ({ ...sent, isFromProgram: true })

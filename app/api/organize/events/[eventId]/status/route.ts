@@ -1,3 +1,4 @@
+import { programChoicesOf } from '#domains/events/changes/schema'
 import { changeEventStatus } from '#domains/events/edit/api'
 import { cancelEvent, deleteDraft, publishEvent, restoreEvent, unpublishEvent } from '#domains/events/edit/commands'
 import type { EventStatusAction } from '#domains/events/edit/schema'
@@ -12,7 +13,7 @@ function applyEventStatusChange(actor: Actor, eventId: string, input: EventStatu
   if (input.action === 'delete') return deleteDraft(actor, eventId)
   return input.action === 'cancel'
     ? cancelEvent(actor, eventId, input.reason, input)
-    : restoreEvent(actor, eventId, input)
+    : restoreEvent(actor, eventId, programChoicesOf(input))
 }
 
 export const POST = handle(changeEventStatus, async ({ actor, params, body }) => {
