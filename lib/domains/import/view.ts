@@ -28,10 +28,8 @@ export const limits = {
   markdownBytes: 5_000_000,
   /** The size limit of an HTML file. It is lower than for Markdown, since parsing HTML blocks other requests. */
   htmlBytes: 1_000_000,
-  /** The most lines, JSON values and JSON objects in one file. */
+  /** The most lines in one file. */
   lines: 1_500_000,
-  jsonValues: 1_000_000,
-  jsonObjects: 200_000,
   /** The most remarks about all files. */
   problems: 100_000,
   /** The most dates that one recurring event may have. */

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { readCsv } from '#domains/import/formats/csv'
 import { calendarOf, readFiles } from '#tests/support/text/imports'
 
@@ -29,4 +29,43 @@ it.each([
 it('counts neither archived cards nor what is inside a text', async () => {
   const cards = [{ name: 'Tea', other: `"${'{'.repeat(200_001)}` }, ...Array(1001).fill({ closed: true })]
   expect((await readFiles({ 'a.json': boardOf(cards) })).found.topics).toBe(1)
+})
+
+it('names the first twelve fields of JSON that a link has no place for', async () => {
+  const others = Object.fromEntries([...'AabcdefghijklmN'].map((name) => [name, 1]))
+  const links = [{ Title: 'Brewing tea', URL: 'https://example.org/tea', '': 1, ...others }]
+
+  const { found, problems } = await readFiles({ 'a.json': JSON.stringify(links) })
+
+  expect(found.resources).toBe(1)
+  expect(problems).toContainEqual(
+    expect.objectContaining({ message: expect.stringMatching(/: a, b, c, d, e, f, g, h, i, j, k, l\.$/) }),
+  )
+})
+
+describe('on a server that is sold with 1 GB', () => {
+  beforeEach(() => void vi.spyOn(process, 'constrainedMemory').mockReturnValue(960 * 2 ** 20))
+
+  it.each([
+    ['values', Array(1_299_000).fill(1)],
+    ['objects', Array(499_000).fill({})],
+  ])('reads JSON with more %s', async (_, positions) => {
+    const links = [{ title: 'Brewing tea', url: 'https://example.org/tea', positions }]
+
+    expect((await readFiles({ 'a.json': JSON.stringify(links) })).found.resources).toBe(1)
+  })
+
+  it('reads a longer row of CSV', async () => {
+    const read = await readCsv(`Email,Remark\na@example.org,${'x'.repeat(4_900_000)}`)
+
+    expect(read.ok && read.value.map(({ cells }) => cells[0])).toEqual(['Email', 'a@example.org'])
+  })
+
+  it.each([
+    ['a.csv', 'Line 2 is over 5 MB', `Email\n${','.repeat(5_100_000)}`],
+    ['a.json', '1,300,000 values', '['.repeat(1_300_001)],
+    ['a.json', '500,000 objects', `[${'{},'.repeat(500_001)}`],
+  ])('refuses %s with “%s”', async (name, message, text) => {
+    await expect(readFiles({ [name]: text })).rejects.toThrow(message)
+  })
 })

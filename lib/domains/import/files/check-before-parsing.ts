@@ -1,6 +1,7 @@
 import { limits } from '#domains/import/view'
 import { t } from '#lib/translation/t'
 import { tooManyError } from './check-item-count.ts'
+import { jsonLimits } from './memory-limits.ts'
 
 // A parsed line or value takes many times its bytes, so a file's size doesn't say whether it fits in memory.
 
@@ -29,8 +30,9 @@ export function checkJsonSize(text: string, file: string): void {
     if (character === '{') objects++
   }
 
-  checkValueCount(values, limits.jsonValues, file)
-  if (objects > limits.jsonObjects) throw tooManyError(t('{most, number} objects', { most: limits.jsonObjects }), file)
+  const { maxValues, maxObjects } = jsonLimits()
+  checkValueCount(values, maxValues, file)
+  if (objects > maxObjects) throw tooManyError(t('{most, number} objects', { most: maxObjects }), file)
 }
 
 export function checkValueCount(count: number, most: number, file: string): void {

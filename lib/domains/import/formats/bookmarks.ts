@@ -2,7 +2,9 @@ import { Parser } from 'htmlparser2'
 import { checkItemCount } from '#domains/import/files/check-item-count'
 import { isPrivateName } from '#domains/import/markdown/keep-private-files-unpublished'
 import {
+  isLinkField,
   linkFromFields,
+  maxIgnoredFields,
   noWebAddress,
   resourceInFolders,
   resourceOf,
@@ -114,7 +116,7 @@ const containerKey = /^(?:items|links|children|entries|data|results|resources|bo
 /** Reads objects with a URL, at any depth. The names or keys of a link's parent objects become its tags. */
 export async function readLinkJson(json: unknown, { file, warn }: ReaderContext): Promise<PlannedResource[]> {
   const resources: PlannedResource[] = []
-  const used = new Set<string>()
+  const ignored = new Set<string>()
   const visit = async (value: unknown, groups: string[], depth: number): Promise<void> => {
     await yieldIfBusy()
     checkItemCount(resources.length, 'resource', file)
@@ -125,21 +127,33 @@ export async function readLinkJson(json: unknown, { file, warn }: ReaderContext)
       for (const item of value) await visit(item, groups, depth + 1)
       return
     }
-    const fields = new Map(Object.entries(value).map(([name, inner]) => [name.toLowerCase(), inner]))
-    const link = linkFromFields(fields, { file, line: null })
+
+    // Only names are listed, since copies of an object with a million fields would use up a server's memory.
+    const record = value as Record<string, unknown>
+    const names = Object.keys(record)
+    const known = names.filter((name) => isLinkField(name.toLowerCase()))
+    const link = linkFromFields(new Map(known.map((name) => [name.toLowerCase(), record[name]])), { file, line: null })
     const { title, url } = link
-    const parts = Object.entries(value).filter(([, inner]) => typeof inner === 'object')
+    const parts = names.filter((name) => typeof record[name] === 'object')
     const before = resources.length
     // An object with a URL and a list of children is a collection, not a link.
-    if (url && !parts.some(([name]) => containerKey.test(name))) {
+    if (url && !parts.some((name) => containerKey.test(name))) {
       resources.push(resourceInFolders(link, groups))
-      for (const name of fields.keys()) used.add(name)
+      noteIgnoredFields(names, ignored)
     } else
-      for (const [name, inner] of parts)
-        await visit(inner, [...groups, title || (containerKey.test(name) ? '' : name)], depth + 1)
+      for (const name of parts)
+        await visit(record[name], [...groups, title || (containerKey.test(name) ? '' : name)], depth + 1)
     if (title && depth > 0 && resources.length === before) warn(null, noWebAddress(title))
   }
   await visit(json, [], 0)
-  warnOfIgnoredFields(used, warn)
+  warnOfIgnoredFields(ignored, warn)
   return resources
+}
+
+/** Adds the fields that a link has no place for, until there are enough for the warning. */
+function noteIgnoredFields(names: readonly string[], ignored: Set<string>): void {
+  for (const name of names) {
+    if (ignored.size >= maxIgnoredFields) return
+    if (name && !isLinkField(name.toLowerCase())) ignored.add(name.toLowerCase())
+  }
 }

@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream'
 import { setImmediate as pause } from 'node:timers/promises'
 import { CsvError, parse } from 'csv-parse'
+import { tableLimits } from '#domains/import/files/memory-limits'
 import {
   looksLikeEmail,
   maxBy,
@@ -13,10 +14,8 @@ import {
 } from '#domains/import/rules-table-rows'
 import { ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { tableLimits } from './table-limits.ts'
 
 const chunkSize = 64 * 1024
-const maxRecordBytes = 1_000_000
 
 /**
  * Parses CSV that is delimited by commas, semicolons, tabs or pipes. To detect the delimiter, `isKey` recognizes a cell
@@ -27,7 +26,7 @@ export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Res
   const rows: Row[] = []
   let lastLine = 0
   let cellCount = 0
-  const { maxCells } = tableLimits()
+  const { maxCells, maxCsvRowMegabytes } = tableLimits()
   const isWithinLimits = () => rows.length <= maxRowsRead && cellCount <= maxCells
   const parser = parse({
     delimiter,
@@ -36,7 +35,7 @@ export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Res
     relax_quotes: true,
     relax_column_count: true,
     skip_empty_lines: true,
-    max_record_size: maxRecordBytes,
+    max_record_size: maxCsvRowMegabytes * 1_000_000,
     // That size doesn't count empty cells. So all that follows the last allowed column stays one cell.
     ignore_last_delimiters: maxColumns + 1,
     on_record: (cells: string[], { lines }) => {
@@ -60,7 +59,7 @@ export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Res
   } catch (error) {
     if (!(error instanceof CsvError)) throw error
     const isTooLong = error.code === 'CSV_MAX_RECORD_SIZE'
-    if (isWithinLimits()) return (isTooLong ? tooLongLine : unclosedQuote)(lastLine + 1)
+    if (isWithinLimits()) return isTooLong ? tooLongLine(lastLine + 1, maxCsvRowMegabytes) : unclosedQuote(lastLine + 1)
   }
   if (rows.length > maxRowsRead) return tooManyRowsError()
   if (cellCount > maxCells)
@@ -71,8 +70,10 @@ export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Res
   return broken ? unclosedQuote(broken.line) : ok(rows)
 }
 
-const tooLongLine = (line: number) =>
-  unreadableFileError(t('Line {line} is over 1 MB, or has a quotation mark that is never closed.', { line }))
+const tooLongLine = (line: number, megabytes: number) =>
+  unreadableFileError(
+    t('Line {line} is over {megabytes} MB, or has a quotation mark that is never closed.', { line, megabytes }),
+  )
 
 const unclosedQuote = (line: number) =>
   unreadableFileError(t('A quotation mark in line {line} is never closed. Delete it and try again.', { line }))

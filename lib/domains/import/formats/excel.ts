@@ -1,10 +1,10 @@
 import { unzipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
+import { tableLimits } from '#domains/import/files/memory-limits'
 import { maxRowsRead, type Row, rowOf, tooManyRowsError, unreadableFileError } from '#domains/import/rules-table-rows'
 import { saveAsAdvice } from '#domains/import/view'
 import { ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { tableLimits } from './table-limits.ts'
 
 export type Sheet = { name: string; rows: Row[] }
 

@@ -25,12 +25,13 @@ const cardSchema = z.object({
   labels: arrayOrEmpty(z.object({ name: text })),
   attachments: arrayOrEmpty(z.object({ name: text, url: text, isUpload: flag })),
 })
+const listedCardSchema = z.object({ name: text, idList: text, closed: flag, pos: number })
 const checkItemSchema = z.object({ name: text, state: text, pos: number })
 const commentSchema = z.object({ text, card: z.object({ id: text }) })
 const trelloBoardSchema = z.object({
   lists: arrayOf(listSchema),
-  // A whole card takes much more memory, so each is parsed only when it is imported.
-  cards: arrayOf(z.looseObject({ name: text, idList: text, closed: flag, pos: number })),
+  // A whole card takes much more memory, so none is copied, and each is parsed only when it is imported.
+  cards: arrayOf(z.unknown().transform((whole) => ({ ...listedCardSchema.parse(whole), whole }))),
   checklists: arrayOrEmpty(z.object({ idCard: text, pos: number, checkItems: arrayOrEmpty(checkItemSchema) })),
   actions: arrayOrEmpty(z.object({ type: text, data: commentSchema.nullable().catch(null) })),
 })
@@ -65,7 +66,7 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
       warn(null, t('The card “{title}” is archived, so we left it out.', { title }))
       continue
     }
-    const card = cardSchema.parse(listed)
+    const card = cardSchema.parse(listed.whole)
     const steps = sortedByPosition(checklists.get(card.id) ?? []).flatMap(({ checkItems }) =>
       sortedByPosition(checkItems),
     )

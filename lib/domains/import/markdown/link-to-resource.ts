@@ -96,6 +96,12 @@ export const linkFields = {
 }
 const knownFieldNames = new Set(Object.values(linkFields).flat())
 
+/** Whether `linkFromFields` reads the field with this lowercase name. */
+export const isLinkField = (name: string): boolean => knownFieldNames.has(name)
+
+/** How many ignored fields a warning names. */
+export const maxIgnoredFields = 12
+
 /** Builds a link from a record's fields, whose names must be in lower case. */
 export function linkFromFields(fields: ReadonlyMap<string, unknown>, origin: Origin): ListedLink {
   const texts = (wanted: readonly string[]) =>
@@ -131,7 +137,7 @@ export function linkFromFields(fields: ReadonlyMap<string, unknown>, origin: Ori
 
 export function warnOfIgnoredFields(names: Iterable<string>, warn: ReaderContext['warn']): void {
   const others = [...names].filter((name) => name && !knownFieldNames.has(name))
-  const fields = others.slice(0, 12).join(', ')
+  const fields = others.slice(0, maxIgnoredFields).join(', ')
   if (fields) warn(null, t('A resource has no place for these fields, so we left them out: {fields}.', { fields }))
 }
 
