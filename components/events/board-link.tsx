@@ -42,7 +42,7 @@ export function boardLinkLabel(board: BoardState): string {
     join: t('Join the board'),
     vote: t('Vote on topics'),
     see: t('See the topics'),
-    read: t('Topics and notes on the board'),
+    read: t('See the topics'),
   }
   return labels[mainActionOf(board)]
 }

@@ -128,7 +128,7 @@ function InsteadOfNotes({ meeting }: { meeting: ListedMeeting }): ReactNode {
 function BoardNotesLink({ slug }: { slug: string }): ReactNode {
   return (
     <a href={paths.boardNotes(slug)} className="text-link relative py-1">
-      {t('Topics and notes on the board')}
+      {t('See the topics')}
     </a>
   )
 }

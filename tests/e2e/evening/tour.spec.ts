@@ -207,7 +207,7 @@ async function closeBoard() {
 
 async function publishNotes() {
   await visitor.goto(organizer.url().replace(/\/board$/, ''))
-  await press(visitor, 'Topics and notes on the board')
+  await press(visitor, 'See the topics')
   await expect(visitor.locator('#all-topics[open]')).toBeInViewport()
 
   const notesPath = new URL(organizer.url()).pathname.replace(/^\/events(.*)\/board$/, '/notes$1')

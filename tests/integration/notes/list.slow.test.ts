@@ -92,7 +92,7 @@ it('links to a closed board with topics until the notes are published, from a ca
   expect(await hasLink()).toBe(false)
 
   await db().board.updateMany({ data: { stage: 'closed', phase: 'closed', closedAt: at } })
-  expect(wordsOf(await shownPage(1)).slice(2)).toEqual(['·', 'Topics and notes on the board'])
+  expect(wordsOf(await shownPage(1)).slice(2)).toEqual(['·', 'See the topics'])
 
   for (const month of [2, 3, 4, 5]) await withoutNotesOn(`2024-0${month}-01`)
   expect(await hasLink()).toBe(true)

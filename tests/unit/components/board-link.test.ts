@@ -13,7 +13,7 @@ it.each([
   ['Vote on topics', board],
   ['Vote on topics', { ...board, stage: 'running' }],
   ['Join the board', { ...board, live: true }],
-  ['Topics and notes on the board', { ...board, stage: 'closed' }],
+  ['See the topics', { ...board, stage: 'closed' }],
   ['See the topics', { ...board, stage: 'closed', topics: [] }],
   ['See the topics', { ...board, proposing: false, voting: false }],
 ] as const)('says “%s” for the board %j', (act, state) => expect(boardLinkLabel(state)).toBe(act))
