@@ -72,7 +72,8 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
     kind: apiViewKindOf(kind),
     present: here.length,
     ...(room && { inRoom: countPeopleInRoom(board, new Set(room)) }),
-    here: kind === 'public' ? [] : here,
+    // The id of someone whom the list of people leaves out could be matched with their name later.
+    here: [...new Set(here).intersection(new Set(listedIds))].toSorted(),
     ...(onCall && { onCall }),
     ...(absent.length > 0 && { absent }),
     now: serverNow(),

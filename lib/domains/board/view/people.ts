@@ -32,24 +32,19 @@ export function viewPeople(board: Board, kind: ViewKind, seated: boolean): Peopl
   const views = cache.get(participants) ?? {}
   cache.set(participants, views)
   const key = `${kind} ${seated} ${settings.chathamHouse} ${siteLanguage()} ${omitted}`
-  views[key] ??= (settings.chathamHouse ? peopleUnderChathamHouse : buildParticipantViews)(
-    [...participants.values()].filter(({ id }) => !omitted.includes(id)),
-    kind,
-    seated,
-  )
+  views[key] ??= settings.chathamHouse
+    ? peopleUnderChathamHouse([...participants.values()], kind, seated)
+    : peopleExcept(omitted, [...participants.values()], kind, seated)
   return views[key]
 }
 
 /**
- * Those who joined before the meeting only by writing a topic, and whose name nothing on the board shows. Among the few
- * people there, listing them would reveal who wrote an anonymous topic.
+ * Those who joined before the meeting only by writing a topic, haven't come or voted since, and whose name nothing on the
+ * board shows. In any phase, listing them would reveal who wrote an anonymous topic.
  */
 function findUnnamedEarlyAuthors(board: Board, kind: ViewKind): Id[] {
-  if (board.stage !== 'before') return []
-
   const unlisted = [...board.participants.values()].filter(
-    ({ id, listed, attended, moderates, removedAt }) =>
-      !listed && !attended && !moderates && removedAt === null && !board.ballots.has(id),
+    (one) => !isListedOnAnyBoard(one) && !one.attended && one.removedAt === null && !board.ballots.has(one.id),
   )
   if (unlisted.length === 0) return []
 
@@ -63,13 +58,28 @@ function findUnnamedEarlyAuthors(board: Board, kind: ViewKind): Id[] {
   return unlisted.map(({ id }) => id).filter((id) => !named.has(id))
 }
 
+/** Whether a participant has opened the board, or has a part for which others must see their name. */
+function isListedOnAnyBoard({ listed, moderates, handAt, spoke }: Participant): boolean {
+  return listed || moderates || handAt !== null || spoke > 0
+}
+
+/** Voting also waits for the `omitted` while they are connected (`countPeopleInRoom`), so they count as done. */
+function peopleExcept(omitted: readonly Id[], all: readonly Participant[], kind: ViewKind, seated: boolean): People {
+  const shown = all.filter(({ id }) => !omitted.includes(id))
+  return { ...buildParticipantViews(shown, kind, seated), done: countDone(all) }
+}
+
+function countDone(participants: readonly Participant[]): number {
+  return participants.filter(({ done, removedAt }) => done && removedAt === null).length
+}
+
 /**
  * The list of people under the Chatham House Rule, which must not reveal who proposed a topic. Proposing a topic also
  * joins the board, so the list leaves out people who never opened the board, and is sorted by name, not by joining
  * time.
  */
 function peopleUnderChathamHouse(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
-  const shown = participants.filter(({ listed, moderates, handAt, spoke }) => listed || moderates || handAt || spoke)
+  const shown = participants.filter(isListedOnAnyBoard)
   const { people, removed, ...counts } = buildParticipantViews(shown, kind, seated)
   return { ...counts, people: people.toSorted(byName), removed: removed.toSorted(byName) }
 }
@@ -96,7 +106,7 @@ function buildParticipantViews(participants: readonly Participant[], kind: ViewK
     people: kind === 'public' ? [] : people.map(shown),
     removed: kind === 'moderator' ? removed.map(shown) : [],
     counts: { people: people.length, guests: guests.length, hands: hands.size },
-    done: people.filter(({ done }) => done).length,
+    done: countDone(people),
   }
 }
 

@@ -266,7 +266,7 @@ export const boardPage = boardView
       .describe(
         'Until the board closes: how many participants votes wait for. Locked phones count, and during voting so does everyone who is `done`. In the stream, a `presence` event without it leaves it unchanged.',
       ),
-    here: z.array(id).describe('The connected participants. Empty in the public view.'),
+    here: z.array(id).describe('Those of `people` who are connected. Empty in the public view.'),
     onCall: z
       .array(id)
       .exactOptional()

@@ -100,6 +100,21 @@ describe('one seat', () => {
     },
   )
 
+  it.each([true, false])(
+    'is counted while connected, but not in `here` (Chatham House Rule: %s)',
+    async (chathamHouse) => {
+      const { id, host, laptop, joinToken } = await aMeeting({ chathamHouse }, day)
+      await laptop.join({ joinToken, keepName: true, watching: true })
+      await laptop.send({ type: 'propose', title: 'Cups', details: '', anonymous: true })
+      await host.send({ type: 'set-phase', phase: 'voting' })
+      await db().participant.updateMany({ where: { boardId: id }, data: { seenAt: new Date() } })
+
+      const { people, here, present, inRoom, me } = await host.see()
+      expect(people).toMatchObject([{ name: 'Mo' }])
+      expect({ here, present, inRoom }).toEqual({ here: [me?.id], present: 2, inRoom: chathamHouse ? 1 : 2 })
+    },
+  )
+
   it('is listed for moderators once they see its name on a topic', async () => {
     const { laptop, joinToken, names } = await aMeeting({ authorsHidden: true }, day)
     await laptop.join({ joinToken, keepName: true, watching: true })
