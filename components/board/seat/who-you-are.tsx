@@ -3,7 +3,6 @@
 import { type ReactNode, useState } from 'react'
 import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import type { Outcome } from '#components/board/live/command-outbox.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
@@ -13,6 +12,7 @@ import { idsWithEqualNames } from '#domains/board/view/duplicate-names'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { HaveSeatButton } from './have-seat-button.tsx'
+import { type MergeOffer, useFinishMergeOffer, useMergeOffer } from './merge-offer.ts'
 import { hasGivenOnlyName } from './people.ts'
 import { useLeaveBoard } from './use-leave-board.ts'
 import { WhichVotesCount } from './which-votes-count.tsx'
@@ -21,15 +21,15 @@ const place = 'seat'
 
 /** Says who this browser is, if that may be someone else, or how to become one person with another device. */
 export function WhoYouAre({ slug }: { slug: string }): ReactNode {
-  const { seat, member, guestToMerge } = useBoard(({ viewer }) => viewer)
+  const seat = useBoard(({ viewer }) => viewer.seat)
+  const mergeOffer = useMergeOffer()
   const guestName = useBoard(({ me }) => (me?.guest ? me.name : null))
   const hasOnlyName = useBoard(hasGivenOnlyName)
   const phase = useBoard(({ view }) => view.phase)
   const [phaseAtPageTime] = useState(phase)
 
-  if (member && guestToMerge) return <MergeOffer guest={guestToMerge} name={member.name} other="guest" />
+  if (mergeOffer) return <MergeQuestion {...mergeOffer} />
   if (guestName === null) return null
-  if (hasOnlyName && seat?.state === 'named') return <MergeOffer guest={guestName} name={seat.name} other="seat" />
 
   // The line is for whoever has just opened the page. It goes with the next phase, when the page changes anyway: after
   // a delay, it would move the buttons under a finger. The list of people always shows it.
@@ -78,17 +78,9 @@ function SignInToModerate({ slug }: { slug: string }): ReactNode {
   )
 }
 
-/**
- * Offers to merge this browser's `guest` with the seat or member `name`. `other` is the one that it doesn't act as, and
- * that “Keep separate” forgets. A member is asked only after the event or the close, when the browser may have a new user.
- */
-function MergeOffer({ guest, name, other }: { guest: string; name: string; other: 'guest' | 'seat' }): ReactNode {
-  const { boardId, mergeGuest, store } = useBoardLive()
-
-  function finish(outcome: Outcome): void {
-    if (outcome.ok) location.reload()
-    else store.refuse(place, outcome.refusal)
-  }
+function MergeQuestion({ guest, name, other }: MergeOffer): ReactNode {
+  const { boardId, mergeGuest } = useBoardLive()
+  const finish = useFinishMergeOffer(place)
 
   return (
     <>

@@ -328,6 +328,10 @@ test.describe('on a phone, before the event', () => {
     await page.getByRole('dialog', { name: 'Sign in to vote' }).getByRole('button', { name: 'Back' }).click()
     await expect(page.getByRole('dialog')).toBeHidden()
 
+    await page.goto(linkTo(await awaitSeatMail(page.request, email), '/seat/'))
+    await bottomBar(page).getByRole('button', { name: 'That’s me' }).click()
+    await expect(page.getByRole('button', { name: 'Take back your vote for Clock skew' })).toBeEnabled()
+
     // The evening was on paper, so no one has closed the board.
     await move(event.id, -3 * 24 * 60)
     await page.reload()

@@ -1,6 +1,7 @@
 import { createElement, type FunctionComponent } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { BoardProvider } from '#components/board/live/board-provider.tsx'
+import type { Viewer } from '#components/board/live/store.ts'
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
 import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
 import type { Board } from '#domains/board/model/state'
@@ -17,11 +18,12 @@ export function shownTo<P extends object>(
   board: Board,
   part: FunctionComponent<P>,
   props: P,
+  browser: Partial<Viewer> = {},
 ): string {
   const moderator = who === 'mo'
   const kind = moderator ? 'moderator' : who ? 'participant' : 'public'
   const me = who ? privateViewOfParticipant(board, who, moderator) : null
-  const viewer = { member: who ? { id: `person-${who}`, name: who } : null, going: false, moderator }
+  const viewer = { member: who ? { id: `person-${who}`, name: who } : null, going: false, moderator, ...browser }
   const first = { boardId: 'board', view: viewBoard(board, kind), me, present: 2, now: noon, viewer }
   const children = atEvent(createElement(part, props))
   return renderToStaticMarkup(createElement(BoardProvider, { first, children }))

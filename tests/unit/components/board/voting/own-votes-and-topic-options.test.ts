@@ -80,3 +80,16 @@ it('offers to sign in once a guest’s votes have moved', () => {
 
   expect(wordsOf(shownTo('ana', moved, VotesLeft, {}))).toBe('Sign in to vote')
 })
+
+it.each([
+  ['named', 'Are you Ana Lima ? That’s me'],
+  ['needs-sign-in', 'Sign in to vote'],
+] as const)('offers a guest whose votes have moved the shortest way to a seat that is %s', (state, words) => {
+  const moved = {
+    ...voting,
+    participants: withFields(voting.participants, 'ana', { votesMoved: true, personId: null }),
+  }
+  const browser = { member: null, seat: { name: 'Ana Lima', state } }
+
+  expect(wordsOf(shownTo('ana', moved, VotesLeft, {}, browser))).toBe(words)
+})
