@@ -42,7 +42,8 @@ export type MailBlock =
   | { markdown: Root; siteUrl: string }
   | { link: MailLink }
   | { text: string; links: readonly MailLink[] }
-  | { code: string }
+  /** With `isInPreview`, the preview text begins with the code, so a locked phone shows it. */
+  | { code: string; isInPreview?: boolean }
   /** Small print. With `asksForReply`, it is omitted if the community has no contact address. */
   | { small: string; asksForReply?: true }
   /** A small embedded picture, with an equivalent link for readers whose mail program hides pictures. */
@@ -229,8 +230,13 @@ function footerOf(blocks: readonly MailBlock[], why: string, contactEmail: strin
   return blocks.some((block) => hasSeatLink(blockToText(block))) ? [seatWarning(), reason] : [reason]
 }
 
-/** The preview text that mailboxes show next to the subject: the first sentence. */
+/** The preview text that mailboxes show next to the subject. */
 function previewTextOf(blocks: readonly MailBlock[]): string {
+  const codes = blocks.flatMap((block) => ('code' in block && block.isInPreview ? block.code : []))
+  return [...codes.map((code) => t('{code} is your code.', { code })), firstTextOf(blocks)].join(' ')
+}
+
+function firstTextOf(blocks: readonly MailBlock[]): string {
   for (const block of blocks) {
     if ('news' in block) return block.news.join(' ')
     const text =

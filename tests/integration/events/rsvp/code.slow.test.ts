@@ -15,6 +15,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { identifyBrowser } from '#lib/http/browser-identity'
 import { closeRateLimiters } from '#lib/http/rate-limits'
+import { newId } from '#lib/ids'
 import { hiddenFieldsIn, postForm, postFormAsPerson, postPageForm } from '#tests/integration/support/forms'
 import { codeIn, deliver, mailbox, tokenIn } from '#tests/integration/support/mails'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
@@ -63,6 +64,23 @@ function aTab(event: Event, browser = identifyBrowser(null)) {
     },
   }
 }
+
+const previewOf = (mail: { html: string } | undefined) =>
+  /<div style="display:none[^>]*>([^<]*)/.exec(mail?.html ?? '')?.[1]
+const firstSentences = 'We got an RSVP for this event with your email address. Confirm it to finish.'
+
+it('begins the email’s preview text, for an address without an account', async () => {
+  const code = await aTab(await anEvent()).askForCode()
+
+  expect(previewOf(await latestMail())).toBe(`${code} is your code. ${firstSentences}`)
+})
+
+it.each([true, false])('stays out of the preview text for an account (has signed in: %s)', async (hasSignedIn) => {
+  await db().person.create({ data: { id: newId(), ...form, hasSignedIn } })
+  await aTab(await anEvent()).askForCode()
+
+  expect(previewOf(await latestMail())).toBe(firstSentences)
+})
 
 it('opens the email’s link, and neither confirms nor signs in', async () => {
   const event = await anEvent()
