@@ -131,6 +131,8 @@ export const paths = {
   rsvpForm: (slug: string) => `/events/${encodePart(slug)}#rsvp`,
   subscribe: (said?: 'sent') => (said ? `/subscribe?said=${said}` : '/subscribe'),
   invitationSettings: () => '/settings#invitations',
+  reminderSettings: () => '/settings#reminders',
+  reminders: (token: string, said?: 'saved') => `/reminders/${encodePart(token)}${said ? `?said=${said}` : ''}`,
   subscribeLink: (token: string) => `/subscribe/${encodePart(token)}`,
   askForNotes: (slug: string, said?: 'sent' | 'confirmed') =>
     `/events/${encodePart(slug)}/board${said ? `?said=${said}` : ''}#email-notes`,
@@ -238,6 +240,7 @@ export const paths = {
       `/api/organize/events/${encodePart(eventId)}/guests/export${queryString({ format, columns: 'short', show })}`,
     stopSeries: (token: string) => `/api/stop-series/${encodePart(token)}`,
     subscription: (token: string) => `/api/subscriptions/${encodePart(token)}`,
+    reminders: (token: string) => `/api/reminders/${encodePart(token)}`,
     unsubscribe: (token: string) => `/api/unsubscribe/${encodePart(token)}`,
     signIn: () => '/api/sign-in',
     signInCode: () => '/api/sign-in/code',

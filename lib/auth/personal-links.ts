@@ -3,7 +3,7 @@ const seatLink = /\/(?:rsvp|j|seat|invitation)\/[\da-f-]{36}\.|\/invitation\/pre
 
 /** A link with a token for anything else, such as a rating or a calendar feed. */
 const otherPersonalLink =
-  /\/(?:feedback|(?:un)?subscribe|notes-request|(?:undo|rejoin)-series|still-meeting|offer|address|calendar|sign-in\/link)\/[\da-f-]{36}\./
+  /\/(?:feedback|(?:un)?subscribe|reminders|notes-request|(?:undo|rejoin)-series|still-meeting|offer|address|calendar|sign-in\/link)\/[\da-f-]{36}\./
 
 /** Whether a text has a link that gives a guest's seat. Emails and calendar entries then get `seatWarning`. */
 export const hasSeatLink = (text: string): boolean => seatLink.test(text)

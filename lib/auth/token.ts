@@ -16,6 +16,7 @@ export type TokenPurpose =
   | 'offer'
   | 'subscribe'
   | 'unsubscribe'
+  | 'reminders'
   | 'feedback'
   | 'notes-request'
   | 'calendar'

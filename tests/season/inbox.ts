@@ -109,6 +109,7 @@ const linkKinds = [
   'undo-series',
   'rejoin-series',
   'unsubscribe',
+  'reminders',
   'subscribe',
   'notes-request',
   'offer',

@@ -13,6 +13,7 @@ import { getJoinDetailsByRsvpLink } from '#domains/events/venue/venue'
 import { getNotesRequestPageData } from '#domains/notes/emails/email-requests'
 import { getFeedbackPageData } from '#domains/notes/feedback/feedback'
 import { getAddressChangePageData } from '#domains/people/account/queries'
+import { getReminderLinkPageData } from '#domains/people/account/queries-reminder-link'
 import { getOfferConfirmationPageData } from '#domains/people/offers/queries'
 import { getPersonBySignInLink } from '#domains/people/queries'
 import { getSubscribePageData, getUnsubscribePageData } from '#domains/people/subscriptions/queries'
@@ -59,6 +60,7 @@ const pages: Record<Link['kind'], (link: Link, user: LinkUser) => Promise<unknow
     return page.ok ? page.value : null
   },
   unsubscribe: ({ token }) => getUnsubscribePageData(token),
+  reminders: ({ token }) => getReminderLinkPageData(token),
   subscribe: ({ token }) => getSubscribePageData(token),
   'notes-request': ({ token }) => getNotesRequestPageData(token),
   offer: ({ token }) => getOfferConfirmationPageData(token),

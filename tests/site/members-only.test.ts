@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { aReminderLink } from '#tests/site/support/reminder-link'
 import { type SecondProcess, startSecondProcess } from '#tests/site/support/second-process'
 import { siteUrl } from '#tests/site/support/shared-site'
 import { readFrames } from '#tests/support/network/sse'
@@ -166,6 +167,17 @@ describe.each(['a stranger', 'a seat'] as const)('%s', (who) => {
 
     expect(await settled(site)).toEqual(before)
   })
+})
+
+test('a guest turns their reminders off by the emailed link, without a sign-in', async () => {
+  const { email, url } = await aReminderLink(site, world)
+  const page = await get(url)
+  expect(page.status).toBe(200)
+  expect(await wholeOf(page)).not.toContain(word)
+
+  expect(await ask(url.replace('/reminders/', '/api/reminders/'), '', { to: 'off' })).toBe('200')
+  const { rows } = await site.client.query('SELECT "wantsReminders" FROM "Person" WHERE email = $1', [email])
+  expect(rows).toEqual([{ wantsReminders: false }])
 })
 
 test('a wiki link in a policy is plain text for a stranger', async () => {

@@ -27,6 +27,7 @@ const needSecret = new Set([
   'undoSeries',
   'rejoinSeries',
   'stopSeries',
+  'switchRemindersByLink',
   'answerQuietSeries',
   'declineInvitation',
 ])

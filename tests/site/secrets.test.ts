@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { strFromU8, unzipSync } from 'fflate'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { paths } from '#lib/paths'
+import { aReminderLink } from '#tests/site/support/reminder-link'
 import { anUpcomingDraft, aPastDraft, type SecretDraft, searchWord } from '#tests/site/support/secret-drafts'
 import { siteUrl } from '#tests/site/support/shared-site'
 import { type Answer, answersFrom, readable, telling } from '#tests/site/support/telling'
@@ -209,6 +210,25 @@ test('gives the email addresses of guests to organizers only', async () => {
         ]),
       )
     else expect(told, role).toEqual([])
+  }
+})
+
+test('shows nothing of a person behind the link to their reminders, and keeps that link private', async () => {
+  const { email, url } = await aReminderLink(site, world)
+  await site.client.query(`UPDATE "Person" SET name = 'Philomena' WHERE email = $1`, [email])
+  expect((await fetch(url)).headers.getSetCookie()).toEqual([])
+
+  for (const role of roles) {
+    const page = await fetch(url, { headers: { cookie: world.cookies[role] } })
+    const text = await page.text()
+
+    expect(text, role).toContain('aria-checked="true"')
+    for (const secret of [email, 'Philomena']) expect(text, role).not.toContain(secret)
+    expect(Object.fromEntries(page.headers), role).toMatchObject({
+      'cache-control': expect.stringContaining('no-store'),
+      'referrer-policy': 'same-origin',
+      'x-robots-tag': 'noindex',
+    })
   }
 })
 

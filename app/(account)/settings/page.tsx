@@ -9,6 +9,7 @@ import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { EmailChangeForm } from '#components/people/address/email-change-form.tsx'
 import { PendingEmailChange } from '#components/people/address/pending-email-change.tsx'
 import { ProfileForm } from '#components/people/profile-form.tsx'
+import { reminderSwitchTexts } from '#components/people/reminder-switch-texts.ts'
 import { SettingsFold } from '#components/people/settings-fold.tsx'
 import { SignedInDevices } from '#components/people/signed-in-devices.tsx'
 import { StopSeriesList } from '#components/people/subscriptions/stop-series-list.tsx'
@@ -130,12 +131,7 @@ async function Switches({ actor }: { actor: Actor }): Promise<ReactNode> {
         />
       </div>
       <div id="reminders">
-        <OnOffForm
-          isOn={wantsReminders}
-          action={switchReminders}
-          label={t('Send me reminders and thank-yous')}
-          hint={t('If this is off, we only remind you when you have a role, or people are waiting for a seat.')}
-        />
+        <OnOffForm isOn={wantsReminders} action={switchReminders} {...reminderSwitchTexts()} />
       </div>
       <div id="series">
         <AutoRsvpSwitches series={series} action={switchRegular} />

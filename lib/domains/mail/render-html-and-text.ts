@@ -8,7 +8,6 @@ import { siteLanguage } from '#lib/language'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { withoutPictures } from '#lib/markdown/without-pictures'
-import { paths } from '#lib/paths'
 import { escapeHtml } from '#lib/text/html'
 import { directionOf, hasRightToLeft } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
@@ -59,11 +58,6 @@ export type MailSender = {
 }
 
 export const organizerFooter = () => t('You got this email because you’re an organizer.')
-
-/** The footer's link to the switch for reminders and thank-yous. */
-export function emailSettingsLink(siteUrl: string): MailLink {
-  return { label: t('Choose which emails you get'), url: `${siteUrl}${paths.settings()}#reminders` }
-}
 
 /** Wraps a title or name in Unicode isolates, so that right-to-left text does not reorder the words around it. */
 export function isolateBidi(text: string): string {

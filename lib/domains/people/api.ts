@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { offerBody, offerParams } from '#domains/people/offers/schema'
 import {
   addressActionBody,
+  onOrOffBody,
   providerBody,
   providerParams,
   providerQuery,
@@ -11,6 +12,7 @@ import {
 } from '#domains/people/person/schema'
 import { subscribeBody, subscriptionActionBody, subscriptionParams } from '#domains/people/subscriptions/schema'
 import { operation } from '#lib/http/handler/api-operation'
+import { linkToken } from '#lib/text/schemas'
 import { reportBody } from './schema-conduct-reports.ts'
 
 // Not translated in this file: the API's document stays English.
@@ -195,6 +197,21 @@ export const showUnsubscribe = operation({
   identify: false,
   answers: {},
   redirects: true,
+})
+
+export const switchRemindersByLink = operation({
+  method: 'POST',
+  path: '/api/reminders/{token}',
+  tag: 'subscriptions',
+  access: 'link-holders',
+  summary:
+    'Turns a person’s reminders and thank-yous on or off. The token comes from the footer of such an email, and works until their address changes.',
+  form: true,
+  params: z.object({ token: linkToken }),
+  body: onOrOffBody,
+  examples: [{ to: 'off' }],
+  answers: { 200: emptyObject },
+  refusals: { 404: ['bad-link'] },
 })
 
 export const signInHere = operation({

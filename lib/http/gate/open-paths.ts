@@ -58,6 +58,7 @@ const withOwnSecret = [
   ...['/j/*', '/api/join/*'],
   ...['/notes-request/*', '/api/notes-requests/*'],
   ...['/offer/*', '/api/offers/*'],
+  ...['/reminders/*', '/api/reminders/*'],
   ...['/rsvp/*', '/api/rsvps/*', '/api/future-events/*'],
   ...['/still-meeting/*', '/api/still-meeting/*'],
   ...['/subscribe/*', '/api/subscriptions/*'],

@@ -6,6 +6,7 @@ import type { MailKind } from '#domains/mail/payload-and-template-types'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
+import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
 import { everyMail, sendMail } from '#tests/support/mail/every-mail'
 import { insert, makeWorld, type Site, type World } from '#tests/support/roles/world'
 import { OwnSite } from '#tests/support/sites/own-site'
@@ -31,6 +32,7 @@ const buttonsOfPages: Record<string, string[]> = {
   'notes-request': ['main .button'],
   offer: ['main .button'],
   'rejoin-series': ['main .button'],
+  reminders: ['main [role=switch]'],
   rsvp: ['main .button', 'main form:has([value=cancel]) > .button'],
   seat: ['.board-seat .button'],
   'sign-in': ['main .button'],
@@ -219,6 +221,21 @@ test('the page for a rating shows the answer to a comment, and to a subscription
 
   await page.locator('form:has([value=subscribe]) .button').tap()
   await expectInSight(page.locator('[aria-labelledby=next] > p:has(strong)'))
+})
+
+test('the switch for reminders works without JavaScript, and shows its answer', async ({ page, browser }) => {
+  const link = linkOf('event-thanks', 'reminders')
+  await page.goto(link)
+  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+
+  await using context = await browser.newContext({ javaScriptEnabled: false })
+  const plain = await context.newPage()
+  await plain.goto(link)
+  for (const checked of [false, true]) {
+    await plain.getByRole('switch').tap()
+    await expect(plain.getByRole('switch')).toBeChecked({ checked })
+    await expect(plain.getByRole('main').getByRole('status')).toBeInViewport()
+  }
 })
 
 test('a member sees the answer to canceling an RSVP, and to Undo', async ({ page }) => {

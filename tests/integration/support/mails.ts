@@ -50,6 +50,7 @@ export function tokenIn(
     | 'address'
     | 'subscribe'
     | 'unsubscribe'
+    | 'reminders'
     | 'feedback'
     | 'undo-series'
     | 'rejoin-series'

@@ -21,6 +21,7 @@ export const openToStrangers: ReadonlySet<string> = new Set(
    (account)/j/[token]/page.tsx api/join/[token]/route.ts
    (account)/notes-request/[token]/page.tsx api/notes-requests/[token]/route.ts
    (account)/offer/[token]/page.tsx api/offers/[token]/route.ts
+   (account)/reminders/[token]/page.tsx api/reminders/[token]/route.ts
    (account)/rsvp/[token]/page.tsx api/rsvps/[token]/route.ts api/future-events/[token]/route.ts
    (account)/subscribe/[token]/page.tsx api/subscriptions/[token]/route.ts
    (account)/still-meeting/[token]/page.tsx api/still-meeting/[token]/route.ts

@@ -62,6 +62,7 @@ export const pageRows: Readonly<Record<string, Row>> = {
   '(account)/still-meeting/[token]/page.tsx': { cells: '404', at: () => '/still-meeting/nonsense' },
   '(account)/undo-series/[token]/page.tsx': { cells: '404', at: () => '/undo-series/nonsense' },
   '(account)/rejoin-series/[token]/page.tsx': { cells: '404', at: () => '/rejoin-series/nonsense' },
+  '(account)/reminders/[token]/page.tsx': { cells: '404', at: () => '/reminders/nonsense' },
   '(account)/unsubscribe/[token]/page.tsx': { cells: '404', at: () => '/unsubscribe/nonsense' },
   '(account)/address/[token]/page.tsx': { cells: '200', at: () => '/address/nonsense' },
   '(account)/settings/page.tsx': { cells: signedIn, at: () => '/settings' },

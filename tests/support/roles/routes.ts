@@ -340,6 +340,7 @@ export const routeRows: Readonly<Record<string, Row>> = {
     ...all('/api/subscriptions/nonsense', 'bad-link'),
     send: () => ({ action: 'unsubscribe' }),
   },
+  'POST api/reminders/[token]/route.ts': { ...all('/api/reminders/nonsense', 'bad-link'), send: () => ({ to: 'off' }) },
   'GET api/unsubscribe/[token]/route.ts': all('/api/unsubscribe/nonsense', '303'),
   'POST api/unsubscribe/[token]/route.ts': { ...all('/api/unsubscribe/nonsense', 'bad-link'), send: () => ({}) },
   'POST api/address-changes/route.ts': {

@@ -19,9 +19,9 @@ import { listRolesOfPersonAtEvent } from '#domains/events/roles/store'
 import { isReminderDue } from '#domains/events/rules-reminders'
 import { joinOnlineInsteadBlocks } from '#domains/events/seats-and-waitlist/mail'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
-import { emailSettingsLink, isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
+import { isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
+import { reminderSwitchLink } from '#domains/people/account/queries-reminder-link'
 import { getSite } from '#domains/site/queries'
-import { env } from '#lib/env'
 import { dayAfter, localDateOf } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 import { readRolesLine } from './mail-role-holders.ts'
@@ -47,6 +47,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     ]
     const onlineInstead = await joinOnlineInsteadBlocks(rsvp)
     const topics = await readMailTopics(event, teaser)
+    const footerLink = reminderSwitchLink({ id: rsvp.personId, email: to })
 
     if (reminder === 'hour')
       return renderMail(
@@ -63,7 +64,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           { text: t('Can’t make it?'), links: [{ label: t('Cancel your RSVP'), url: link }] },
         ],
         rsvpFooterReason(rsvp),
-        emailSettingsLink(env().siteUrl),
+        footerLink,
       )
     const seatLimit = event.separateSeats && event.mode === 'online' ? event.onlineSeats : event.capacity
     const about = await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp))
@@ -91,7 +92,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           ...(await directionsAndTicketBlocks(rsvp)),
         ],
         rsvpFooterReason(rsvp),
-        emailSettingsLink(env().siteUrl),
+        footerLink,
       )
     return renderMail(
       eventMailSubjectOf(t('Coming up'), event),
@@ -110,7 +111,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         { text: t('Can’t make it?'), links: [{ label: t('Change or cancel your RSVP'), url: link }] },
       ],
       rsvpFooterReason(rsvp),
-      emailSettingsLink(env().siteUrl),
+      footerLink,
     )
   },
 })

@@ -10,7 +10,7 @@ import {
 import { readInviteeFooter } from '#domains/events/mail-parts/mail'
 import { guestState, isOnWaitlist } from '#domains/events/rules-guest-state'
 import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
-import { emailSettingsLink, isolateBidi, type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
+import { isolateBidi, type MailBlock, type MailLink, renderMail } from '#domains/mail/render-html-and-text'
 import {
   type EventWithNotes,
   readEventWithNotes,
@@ -18,6 +18,7 @@ import {
   wereNotesEmailedBefore,
 } from '#domains/notes/store'
 import { readHiddenWords } from '#domains/notes/topics/store-read'
+import { reminderSwitchLink } from '#domains/people/account/queries-reminder-link'
 import { importedListFooter } from '#domains/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#domains/people/subscriptions/store'
 import { getSite } from '#domains/site/queries'
@@ -91,7 +92,7 @@ export async function thankYouPreviewMail(event: Event, notes: Notes): Promise<R
 
 type Notes = NonNullable<EventWithNotes['notes']>
 
-type Content = { summary: MailBlock[]; nextEvent: MailBlock[]; notesLinks: MailBlock }
+type Content = { summary: MailBlock[]; nextEvent: MailBlock[]; notesLinks: MailBlock; footerLink: MailLink }
 
 /** With a `guest`, this may record that they are invited to the next event. */
 async function composeContent(
@@ -109,6 +110,7 @@ async function composeContent(
       text: alreadySent ? t('We’ve already sent you the notes.') : t('The notes are on our site.'),
       links: notesAndRecordingLinks(t('Read the notes'), event, extras),
     },
+    footerLink: reminderSwitchLink(guest ?? null),
   }
 }
 
@@ -134,7 +136,7 @@ async function thankYouMail(event: Event, content: Content, reader: Reader): Pro
       ...(reader.isSubscriber ? [] : [offerToSubscribe]),
     ],
     reader.why,
-    emailSettingsLink(env().siteUrl),
+    content.footerLink,
   )
 }
 
@@ -142,7 +144,7 @@ async function thankYouMail(event: Event, content: Content, reader: Reader): Pro
 async function waitedInVainMail(
   event: { title: string },
   subscriptionId: string,
-  { summary, nextEvent, notesLinks }: Content,
+  { summary, nextEvent, notesLinks, footerLink }: Content,
 ): Promise<RenderedMail> {
   const { why, block, headers } = await readInviteeFooter(db(), { id: subscriptionId, isSubscriber: true })
   const mail = renderMail(
@@ -156,7 +158,7 @@ async function waitedInVainMail(
       block,
     ],
     why,
-    emailSettingsLink(env().siteUrl),
+    footerLink,
   )
   return { ...mail, headers }
 }

@@ -8,6 +8,7 @@ import { mailBatchSize } from '#domains/mail/outbox'
 import { publishNotes, startNotes } from '#domains/notes/editing/commands'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
+import { getReminderLinkPageData } from '#domains/people/account/queries-reminder-link'
 import { getOwnWantsReminders, setOwnWantsReminders } from '#domains/people/account/reminder-choice'
 import { requestSignIn, saveProfile, signInByLink } from '#domains/people/commands'
 import { getOwnData } from '#domains/privacy/queries'
@@ -21,7 +22,7 @@ import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, day, fromNow, hour, valued } from '#tests/support/community/factories'
 
 const allReminders = ['Coming up', 'Still coming', 'Starting soon']
-const footerLink = /\n-- \n.*Choose which emails you get:\nhttp\S+\/settings#reminders\n$/s
+const footerLink = /\n-- \n.*Choose which emails you get:\nhttp\S+\/reminders\/[\w.-]+\n$/s
 
 const turnOff = async (person: Member) => valued(await setOwnWantsReminders(person, false))
 const subjectsOf = async ({ email }: Member) =>
@@ -67,9 +68,12 @@ it('stops three reminders and the thank-you, counts none of them, and links to t
   expect(await subjectsOf(bo)).toEqual([...allReminders, 'Thanks for coming'])
   expect(await countReminders(event.id)).toEqual({ week: 1, day: 1, hour: 1, thanks: 1, kept: 0 })
   expect(await getThankYouRecipientCount(olga, event.id)).toMatchObject({ guests: 0 })
-  for (const { text, html } of await mailbox(bo.email)) {
-    expect(text).toMatch(footerLink)
-    expect(html).toContain('/settings#reminders"')
+  for (const mail of await mailbox(bo.email)) {
+    const token = tokenIn(mail, 'reminders')
+    expect(mail.text).toMatch(footerLink)
+    expect(mail.html).toContain(`/reminders/${token}"`)
+    // Only Bo has reminders on.
+    expect(await getReminderLinkPageData(token)).toEqual({ wantsReminders: true })
   }
 })
 
@@ -201,7 +205,7 @@ it('reaches the others, and ends, if more than a batch of guests is skipped', as
   expect(await queued()).toEqual(['event-reminder bo@example.org', 'event-thanks bo@example.org'])
 })
 
-it('leads a guest who has never signed in to the switch', async () => {
+it('leads a guest who has never signed in from an email of 0.13.0 to the switch', async () => {
   const { bo } = await scene()
   await db().person.update({ where: { id: bo.id }, data: { hasSignedIn: false } })
   valued(await requestSignIn({ email: bo.email, to: '/settings#reminders' }, 'a browser'))

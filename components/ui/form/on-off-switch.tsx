@@ -1,0 +1,21 @@
+import { type ReactNode, useId } from 'react'
+
+export type OnOffSwitchProps = { isOn: boolean; label: ReactNode; hint: ReactNode }
+
+/** A switch that submits its form, with the new state in the field `to`. */
+export function OnOffSwitch({ isOn, label, hint }: OnOffSwitchProps): ReactNode {
+  const id = useId()
+
+  return (
+    <div className="on-off-row">
+      <input type="hidden" name="to" value={isOn ? 'off' : 'on'} />
+      <div>
+        <label htmlFor={id}>{label}</label>
+        <p id={`${id}-hint`} className="fact text-muted">
+          {hint}
+        </p>
+      </div>
+      <button type="submit" id={id} role="switch" aria-checked={isOn} aria-describedby={`${id}-hint`} />
+    </div>
+  )
+}
