@@ -8,7 +8,6 @@ import { siteLanguage } from '#lib/language'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { withoutPictures } from '#lib/markdown/without-pictures'
-import { paths } from '#lib/paths'
 import { escapeHtml } from '#lib/text/html'
 import { directionOf, hasRightToLeft } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
@@ -42,7 +41,8 @@ export type MailBlock =
   | { markdown: Root; siteUrl: string }
   | { link: MailLink }
   | { text: string; links: readonly MailLink[] }
-  | { code: string }
+  /** With `isInPreview`, the preview text begins with the code, so a locked phone shows it. */
+  | { code: string; isInPreview?: boolean }
   /** Small print. With `asksForReply`, it is omitted if the community has no contact address. */
   | { small: string; asksForReply?: true }
   /** A small embedded picture, with an equivalent link for readers whose mail program hides pictures. */
@@ -58,11 +58,6 @@ export type MailSender = {
 }
 
 export const organizerFooter = () => t('You got this email because you’re an organizer.')
-
-/** The footer's link to the switch for reminders and thank-yous. */
-export function emailSettingsLink(siteUrl: string): MailLink {
-  return { label: t('Choose which emails you get'), url: `${siteUrl}${paths.settings()}#reminders` }
-}
 
 /** Wraps a title or name in Unicode isolates, so that right-to-left text does not reorder the words around it. */
 export function isolateBidi(text: string): string {
@@ -229,8 +224,13 @@ function footerOf(blocks: readonly MailBlock[], why: string, contactEmail: strin
   return blocks.some((block) => hasSeatLink(blockToText(block))) ? [seatWarning(), reason] : [reason]
 }
 
-/** The preview text that mailboxes show next to the subject: the first sentence. */
+/** The preview text that mailboxes show next to the subject. */
 function previewTextOf(blocks: readonly MailBlock[]): string {
+  const codes = blocks.flatMap((block) => ('code' in block && block.isInPreview ? block.code : []))
+  return [...codes.map((code) => t('{code} is your code.', { code })), firstTextOf(blocks)].join(' ')
+}
+
+function firstTextOf(blocks: readonly MailBlock[]): string {
   for (const block of blocks) {
     if ('news' in block) return block.news.join(' ')
     const text =
