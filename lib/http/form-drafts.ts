@@ -7,7 +7,7 @@ import { minuteMs } from '#lib/time/lengths'
 /** The values of a form, and why it was rejected. Without a failure, it was accepted, and its sender opens it again. */
 export type Draft = { values: Record<string, string>; failure: Failure | null }
 
-/** Stored in place of a failure. Earlier releases find an accepted form by this code. */
+/** Marks an accepted form, in place of a failure. The value is what 0.13.0 and earlier stored. */
 const acceptedMark = { code: 'wrong-address' }
 
 /**
@@ -49,6 +49,10 @@ export async function saveFormDraft(browser: string, form: string, draft: Draft,
     },
   })
   return id
+}
+
+export async function forgetFormDrafts(browser: string, form: string): Promise<void> {
+  await db().formDraft.deleteMany({ where: { browser: ownerOf(browser, form), form } })
 }
 
 /** The email address that was submitted in a form, and the id of the draft that can refill the form. */

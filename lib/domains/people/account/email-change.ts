@@ -250,8 +250,9 @@ export async function isEmailTaken(tx: Tx, email: string): Promise<boolean> {
 async function replaceEmailAddress(tx: Tx, change: AddressChange): Promise<void> {
   const { personId, oldEmail, newEmail } = change
   await tx.person.update({ where: { id: personId }, data: { email: newEmail } })
+  // The browser that sent the form may be a stranger's, and must not be shown the new address.
   await tx.$executeRaw`
-    UPDATE "RsvpRequest" q SET "email" = ${newEmail} FROM "Rsvp" r
+    UPDATE "RsvpRequest" q SET "email" = ${newEmail}, "browser" = NULL FROM "Rsvp" r
      WHERE r."id" = q."rsvpId" AND r."personId" = ${personId}::uuid AND q."email" = ${oldEmail}`
   await tx.outgoingMail.updateMany({
     where: { recipient: oldEmail, sentAt: null, droppedAt: null, kind: { notIn: mailKindsWith('address-specific') } },

@@ -10,6 +10,9 @@ import { identifyBrowser } from '#lib/http/browser-identity'
 import { hasCodeCookie } from '#lib/http/code-cookie'
 import { readDraft } from '#lib/http/form-drafts'
 import { closeRateLimiters } from '#lib/http/rate-limits'
+import { hourMs } from '#lib/time/lengths'
+import { accepted, aGuest, aTopic, run } from '#tests/integration/support/board'
+import { changeAddress } from '#tests/integration/support/change-address'
 import { postForm, postFormAsPerson } from '#tests/integration/support/forms'
 import { codeIn, deliver, mailbox, tokenIn } from '#tests/integration/support/mails'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
@@ -58,6 +61,8 @@ function aBrowser() {
       const answer = await send(postForm, codeRoute, event, { code, confirm: 'on', ...values })
       return answer.headers.get('location') ?? ''
     },
+    sendBadForm: async (event: Event) =>
+      (await send(postForm, formRoute, event, { name: 'Ana', email: 'ana' })).headers.get('location') ?? '',
     enterAsJson: (event: Event, values: object) => send(postForm, codeRoute, event, values, true),
     draftAt: (form: string, location: string) =>
       readDraft(hash, form, new URL(location, 'http://here').searchParams.get('draft') ?? undefined),
@@ -164,6 +169,13 @@ describe('the code leads to Confirm', () => {
       },
     },
     'the event is canceled': { meanwhile: (event) => changeEvent(event, { status: 'cancelled' }) },
+    'votes wait for a guest whom the browser has forgotten': {
+      async meanwhile({ id }) {
+        const guest = await aGuest(id)
+        accepted(await run(guest, id, { type: 'vote', topicId: await aTopic(guest, id) }))
+        await db().rsvpRequest.updateMany({ data: { guestId: guest.guest } })
+      },
+    },
     'someone else is signed in': {
       meanwhile: async (_, browser) => browser.keep(await sessionCookie((await aMember('Bo')).sessionId)),
     },
@@ -181,6 +193,17 @@ describe('the code leads to Confirm', () => {
 
     expect(await browser.enter(event, code)).toBe(link)
     expect(await stored()).toEqual(before)
+  })
+
+  it('if the event is over', async () => {
+    const event = await anEvent()
+    const browser = aBrowser()
+    const { code } = await browser.sendForm(event)
+    await changeEvent(event, { startsAt: new Date(Date.now() - 2 * hourMs), endsAt: new Date(Date.now() - hourMs) })
+
+    // The link differs from the email's, since it expires with the event's new end.
+    expect(await browser.enter(event, code)).toMatch(/^\/rsvp\/[^?]+$/)
+    expect(await rsvpsOf(event)).toEqual([])
   })
 
   it('with the reason, if the command refuses', async () => {
@@ -246,4 +269,25 @@ it('remembers each event’s form, and its step until the right code', async () 
 
   await db().$executeRaw`UPDATE "RsvpRequest" SET "createdAt" = "createdAt" - interval '1 hour'`
   expect(await getSentRsvpForm(monthly.id, browser.hash), 'for the browser’s next user').toBeNull()
+})
+
+it('forgets a rejected form once it is corrected, so that Back leads to the code', async () => {
+  const event = await anEvent()
+  const browser = aBrowser()
+  const rejected = await browser.sendBadForm(event)
+  expect(await browser.draftAt('rsvp', rejected)).not.toBeNull()
+
+  await browser.sendForm(event)
+  expect(await browser.draftAt('rsvp', rejected)).toBeNull()
+})
+
+it('doesn’t show a guest’s new address to the browser that typed the old one', async () => {
+  const event = await anEvent()
+  const ana = await aMember('Ana')
+  const stranger = aBrowser()
+  await confirm((await stranger.sendForm(event)).token)
+
+  await changeAddress(ana, 'new@example.org')
+  expect((await db().person.findFirstOrThrow()).email).toBe('new@example.org')
+  expect(await getSentRsvpForm(event.id, stranger.hash)).toBeNull()
 })

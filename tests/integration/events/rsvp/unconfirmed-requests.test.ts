@@ -21,7 +21,7 @@ it('adds only its own row, one mail and one job, for any address', async () => {
   const answers = []
   for (const email of [ana, 'nobody@example.org', ana, 'nobody@example.org'])
     answers.push(await requestRsvp(event.slug, { name: 'Mallory', email, topic: 'Buy my book' }))
-  expect(answers).toEqual(Array(4).fill({ ok: true, value: null }))
+  expect(answers).toEqual(Array(4).fill({ ok: true, value: { eventId: event.id } }))
   expect(await fingerprint(databaseUrl, mayGrow)).toEqual(before)
   for (const email of [ana, 'nobody@example.org']) {
     const where = { name: 'Mallory', email }
@@ -51,7 +51,9 @@ it('writes the same rows for known and unknown addresses, also past the limit', 
   }
   const seen = []
   for (let round = 0; round < 5; round++) seen.push(await shape(ana), await shape('nobody@example.org'))
-  expect(seen).toEqual(Array(10).fill({ answer: { ok: true, value: null }, mails: 1, jobs: 1, rows: 1 }))
+  expect(seen).toEqual(
+    Array(10).fill({ answer: { ok: true, value: { eventId: event.id } }, mails: 1, jobs: 1, rows: 1 }),
+  )
 })
 
 it('shows the typed text only behind the mailed link, not in the mail', async () => {

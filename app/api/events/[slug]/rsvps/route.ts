@@ -5,6 +5,7 @@ import { checkRsvpRequest, requestRsvp } from '#domains/events/rsvp/commands'
 import { checkFormAddress } from '#domains/people/person/membership'
 import { signInMinutes } from '#domains/people/person/rules'
 import { makeCodeCookie } from '#lib/http/code-cookie'
+import { forgetFormDrafts } from '#lib/http/form-drafts'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { bodyKind } from '#lib/http/handler/read-request-body'
 import { limitEmailRequests } from '#lib/http/rate-limits'
@@ -12,8 +13,8 @@ import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
 /**
- * Receives the RSVP form. The RSVP takes effect once the emailed link is confirmed. The answer never reveals whether
- * the address is known (rule 4).
+ * Receives the RSVP form. The RSVP takes effect once it is confirmed, by the email's code or link. The answer never
+ * reveals whether the address is known (rule 4).
  */
 export const POST = handleForm(
   askForSeat,
@@ -35,6 +36,9 @@ export const POST = handleForm(
     const codeBrowser = actor.kind !== 'member' && bodyKind(request) === 'form' ? browser.hash : null
     const done = await requestRsvp(params.slug, body, (eventId) => guestIdFromCookie(cookies, eventId), codeBrowser)
     if (!done.ok) return done
+
+    // Otherwise Back would show the form with an error that is corrected, instead of the code's step.
+    if (codeBrowser) await forgetFormDrafts(codeBrowser, 'rsvp')
 
     // Members use this form only to RSVP for someone else, so they get a differently worded confirmation.
     const sent = actor.kind === 'member' ? paths.rsvpSentToOther : paths.rsvpSent
