@@ -166,5 +166,5 @@ function timeZoneSchemaOf(parse: (typed: string) => ParsedZone): z.ZodType<strin
 /** The schema of a form's time zone field. Accepts a zone's name or a city, and returns the zone's current name. */
 export const timeZone = timeZoneSchemaOf(parseTimeZoneInput)
 
-/** The same for the API and commands, where no one is there to choose between places of the same name. */
+/** The same for the API, commands and a browser's own zone, where no one can choose between places of the same name. */
 export const programTimeZone = timeZoneSchemaOf(parseProgramTimeZone)

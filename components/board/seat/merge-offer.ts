@@ -11,7 +11,7 @@ import { hasGivenOnlyName } from './people.ts'
 export type MergeOffer = { guest: string; name: string; other: 'guest' | 'seat' }
 
 /** A member is asked only after the event or the close, when the browser may have a new user. */
-function mergeOfferOf(state: BoardState): MergeOffer | null {
+export function mergeOfferOf(state: BoardState): MergeOffer | null {
   const { me, viewer } = state
   const { member, guestToMerge, seat } = viewer
   if (member && guestToMerge) return { guest: guestToMerge, name: member.name, other: 'guest' }

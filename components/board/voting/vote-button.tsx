@@ -5,6 +5,7 @@ import { type MouseEvent, type ReactNode, useId, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { isSecondClick } from '#components/board/parts/command-button.tsx'
+import { mergeOfferOf } from '#components/board/seat/merge-offer.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { refusalMessages } from '#domains/board/model/refusals'
@@ -13,7 +14,10 @@ import { t, tIn } from '#lib/translation/t'
 import { castVote, ownVoteCount, takeVoteBack } from './use-voting.ts'
 
 /** The reason why the viewer can't vote for a topic, in the server's wording. Empty if they can. */
-function cannotVoteReason({ view, me }: BoardState, topicId: Id): string {
+function cannotVoteReason(state: BoardState, topicId: Id): string {
+  const { view, me } = state
+  // The server's wording names a button that “That's me” replaces.
+  if (me?.votesMoved && mergeOfferOf(state)) return t('Your votes moved to your RSVP.')
   if (me?.votesMoved) return refusalMessages()['votes-moved'][1]
   if (!view.settings.selfVotes && me?.topics.includes(topicId)) return refusalMessages()['own-topic'][1]
   return me?.votesLeft === 0 ? refusalMessages()['no-votes-left'][1] : ''

@@ -6,7 +6,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import type { MovableVotes } from '#domains/board/queries-movable-votes'
 import type { RsvpLinkView } from '#domains/events/pages/queries'
-import { isFormComplete, losesTopic } from '#domains/events/rsvp/rules-plain-case'
+import { hasAnswersAndAllowedParty, losesTopic } from '#domains/events/rsvp/rules-plain-case'
 import { freeSeatCount, isFull } from '#domains/events/seats-and-waitlist/view'
 import { type EventPageView, modeNames } from '#domains/events/view'
 import type { Draft } from '#lib/http/form-drafts'
@@ -120,7 +120,6 @@ function ConfirmForm({ token, link, draft, board, movableVotes, checkedNameWithC
   return (
     <RsvpActionForm token={token} action="confirm">
       <TimeZoneField />
-      {/* Right below the notice about the name. */}
       {isNew && link.mayActForGuest && link.known?.otherName ? (
         <TypedNameField name={link.known.otherName} draft={draft} />
       ) : null}
@@ -160,7 +159,10 @@ function ChangeDetails({ link, draft, board }: Pick<Props, 'link' | 'draft' | 'b
   const isNew = !link.known?.rsvp
 
   return (
-    <details className="fold not-has-[input,select]:hidden" open={draft !== null || !isFormComplete(link.event, link)}>
+    <details
+      className="fold not-has-[input,select]:hidden"
+      open={draft !== null || !hasAnswersAndAllowedParty(link.event, link)}
+    >
       <summary>{t('Change details')}</summary>
       <div className="my-3 grid gap-5">
         {isNew && link.event.pools ? (

@@ -46,31 +46,35 @@ export function RsvpSentNotice({ event, board, code, mailbox }: Props): ReactNod
 }
 
 function CodeStep({ event, board, code }: Pick<Props, 'event' | 'board'> & { code: RsvpCodeView }): ReactNode {
-  const mayConfirm = code.form !== null && eventTakesForm(event, board, code.form)
+  const expectsToConfirm = code.form !== null && eventTakesForm(event, board, code.form)
 
   return (
     <CodeForm action={paths.api.rsvpCode(event.slug)}>
       <input type="hidden" name="confirm" value="on" />
       <TimeZoneField />
-      <p>
-        <strong>{t('Check your email.')}</strong> {whatTheCodeDoes(event, mayConfirm)} {t('That may also sign you in.')}
-        {event.approves ? ` ${t('An organizer approves each RSVP.')}` : null}
-      </p>
-      {/* Above the field, because the sixth digit sends the form. */}
-      <Checkbox
-        scope="rsvp"
-        name="named"
-        label={t('Show my name on the event’s page')}
-        defaultChecked={code.draft?.values.named === 'on'}
-      />
-      <SignInCodeField scope="rsvp" errors={code.draft?.failure?.fields?.code} large autoFocus />
-      <SubmitButton wide>{mayConfirm ? rsvpButtonLabel(event) : t('Continue')}</SubmitButton>
+      {/* A screen reader reads the legend when the field gets the focus. */}
+      <fieldset className="grid min-w-0 gap-4">
+        <legend className="mb-4">
+          <strong>{t('Check your email.')}</strong> {whatTheCodeDoes(event, expectsToConfirm)}{' '}
+          {t('That may also sign you in.')}
+          {event.approves ? ` ${t('An organizer approves each RSVP.')}` : null}
+        </legend>
+        {/* Above the field, because the sixth digit sends the form. */}
+        <Checkbox
+          scope="rsvp"
+          name="named"
+          label={t('Show my name on the event’s page')}
+          defaultChecked={code.draft?.values.named === 'on'}
+        />
+        <SignInCodeField scope="rsvp" errors={code.draft?.failure?.fields?.code} large autoFocus />
+      </fieldset>
+      <SubmitButton wide>{expectsToConfirm ? rsvpButtonLabel(event) : t('Continue')}</SubmitButton>
     </CodeForm>
   )
 }
 
-function whatTheCodeDoes(event: EventPageView, mayConfirm: boolean): string {
-  if (!mayConfirm) return t('Enter the code, then confirm on the next page.')
+function whatTheCodeDoes(event: EventPageView, expectsToConfirm: boolean): string {
+  if (!expectsToConfirm) return t('Enter the code, then confirm on the next page.')
 
   return event.approves ? t('Enter the code to ask for a seat.') : t('Enter the code to save your seat.')
 }

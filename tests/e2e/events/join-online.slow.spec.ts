@@ -284,7 +284,9 @@ test.describe('on a phone, before the event', () => {
     expect(await rowsOf(await siteDatabase(), onBoard, [event.id])).toEqual([{ email }])
   })
 
-  test('a voter who confirms in another browser finds their vote there', async ({ page, context }) => {
+  /** Votes by name, confirms in another browser, and returns to the board in the first one. */
+  async function voteAndConfirmElsewhere(page: Page) {
+    const context = page.context()
     const event = await aMeeting('A vote, then a seat', { joinUrl: room })
     const email = freshAddress('vera')
     await page.goto(`/events/${event.slug}/board`)
@@ -312,6 +314,24 @@ test.describe('on a phone, before the event', () => {
     await context.clearCookies()
     await context.addCookies(firstBrowser)
     await page.reload()
+    return { event, email }
+  }
+
+  test('a voter who confirmed elsewhere enters the code, and votes again with one press', async ({ page }) => {
+    const { event, email } = await voteAndConfirmElsewhere(page)
+    await page.goto(`/events/${event.slug}`)
+    await page.getByLabel('Code', { exact: true }).fill(await awaitConfirmCode(page.request, email))
+    await page.getByRole('link', { name: 'Vote on topics' }).click()
+    await expect(page.getByRole('button', { name: 'Vote for Clock skew' })).toHaveAccessibleDescription(
+      'Your votes moved to your RSVP.',
+    )
+
+    await bottomBar(page).getByRole('button', { name: 'That’s me' }).click()
+    await expect(page.getByRole('button', { name: 'Take back your vote for Clock skew' })).toBeEnabled()
+  })
+
+  test('a voter who confirms in another browser finds their vote there', async ({ page }) => {
+    const { event } = await voteAndConfirmElsewhere(page)
     await expect(page.getByText('Your votes moved to your RSVP.', { exact: true })).toBeInViewport()
     await expect(page.getByRole('button', { name: 'I have a seat' })).toBeInViewport()
     await expect(page.getByRole('button', { name: 'Vote for Clock skew' })).toBeDisabled()
@@ -320,10 +340,6 @@ test.describe('on a phone, before the event', () => {
     await bottomBar(page).getByRole('button', { name: 'Sign in to vote' }).click()
     await page.getByRole('dialog', { name: 'Sign in to vote' }).getByRole('button', { name: 'Back' }).click()
     await expect(page.getByRole('dialog')).toBeHidden()
-
-    await page.goto(linkTo(await awaitSeatMail(page.request, email), '/seat/'))
-    await bottomBar(page).getByRole('button', { name: 'That’s me' }).click()
-    await expect(page.getByRole('button', { name: 'Take back your vote for Clock skew' })).toBeEnabled()
 
     // The evening was on paper, so no one has closed the board.
     await move(event.id, -3 * 24 * 60)

@@ -154,7 +154,8 @@ async function findHiddenButtons(page: Page, some: typeof links): Promise<string
 
     if ((await fieldsAboveButtons(page).count()) > 0) {
       if (await buttonsStick(page)) findings.push(`${kind}, /${pageKindOf(url)}: the buttons can cover a field`)
-      continue
+      // An event's questions fill more than a screen.
+      if (['rsvp', 'invitation'].includes(pageKindOf(url))) continue
     }
 
     const selectors = url.hash ? anchorAndItsButton(url.hash) : (buttonsOfPages[pageKindOf(url)] ?? [])
@@ -183,7 +184,8 @@ test('an invitation and Confirm have their buttons in the first screen until the
   await insert(site, 'Person', { id: newId(), email: person, name: 'Kim' })
 
   await page.reload()
-  for (const button of await page.locator('.sticky-buttons .button').all()) await expectInSight(button)
+  for (const button of ['.button-primary', '.button-quiet'])
+    await expectInSight(page.locator(`.sticky-buttons ${button}`))
 
   await page.goto(linkOf('rsvp-request', 'rsvp'))
   await expectInSight(page.locator('main .button-primary'))

@@ -24,7 +24,7 @@ import { env } from '#lib/env'
 import { currentCookies, currentFormDraft, currentSentForm } from '#lib/http/current-request'
 import { inParallel } from '#lib/in-parallel'
 import { paths } from '#lib/paths'
-import { loadAwaitedCode, loadCode, loadFormAsSent } from './load-sent-rsvp.ts'
+import { loadCodeStep, loadFormAsSent } from './load-sent-rsvp.ts'
 
 type QueryValue = string | string[] | undefined
 
@@ -78,10 +78,10 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
   const callAlternative = join || !event.pools ? null : await getCallAlternative(actor, event, remembered)
   const meetingIsOpen = isMeetingTime(stored, new Date())
 
-  const somethingElseComesFirst =
-    over || actor.kind === 'member' || remembered || loaded.rsvpDraft || loaded.resendDraft
-  const awaitedCode = somethingElseComesFirst || query.sent ? null : await loadAwaitedCode(event.id)
-  const code = query.sent === '1' ? await loadCode(event.id, query.draft) : awaitedCode
+  const hasOtherContent = Boolean(
+    over || actor.kind === 'member' || remembered || loaded.rsvpDraft || loaded.resendDraft,
+  )
+  const code = await loadCodeStep(event.id, { query, hasOtherContent })
   const sentTo = query.sent === 'link' ? await currentSentForm('rsvp-again') : null
   const mailbox = env().mode === 'local' ? paths.localMail() : null
 

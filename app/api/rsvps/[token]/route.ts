@@ -1,9 +1,8 @@
-import { actByRsvpLink } from '#app/act-by-rsvp-link'
+import { answerRsvpLinkForm, rsvpLinkForm } from '#app/rsvp-link-form'
 import { actByLink } from '#domains/events/pages/api'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { paths } from '#lib/paths'
 
 /** Confirms, changes, cancels or restores an RSVP, using the token from an RSVP email. */
-export const POST = handleForm(actByLink, { name: 'rsvp-link', back: ({ token }) => paths.rsvp(token) }, (call) =>
-  actByRsvpLink(call, call.params.token, call.body),
+export const POST = handleForm(actByLink, rsvpLinkForm, (call) =>
+  answerRsvpLinkForm(call, call.params.token, call.body),
 )

@@ -44,7 +44,7 @@ export function viewPeople(board: Board, kind: ViewKind, seated: boolean): Peopl
  */
 function findUnnamedEarlyAuthors(board: Board, kind: ViewKind): Id[] {
   const unlisted = [...board.participants.values()].filter(
-    (one) => !isListedOnAnyBoard(one) && !one.attended && one.removedAt === null && !board.ballots.has(one.id),
+    (one) => !isAlwaysListed(one) && !one.attended && one.removedAt === null && !board.ballots.has(one.id),
   )
   if (unlisted.length === 0) return []
 
@@ -59,11 +59,11 @@ function findUnnamedEarlyAuthors(board: Board, kind: ViewKind): Id[] {
 }
 
 /** Whether a participant has opened the board, or has a part for which others must see their name. */
-function isListedOnAnyBoard({ listed, moderates, handAt, spoke }: Participant): boolean {
+function isAlwaysListed({ listed, moderates, handAt, spoke }: Participant): boolean {
   return listed || moderates || handAt !== null || spoke > 0
 }
 
-/** Voting also waits for the `omitted` while they are connected (`countPeopleInRoom`), so they count as done. */
+/** `done` counts the omitted too, since `countPeopleInRoom` does. */
 function peopleExcept(omitted: readonly Id[], all: readonly Participant[], kind: ViewKind, seated: boolean): People {
   const shown = all.filter(({ id }) => !omitted.includes(id))
   return { ...buildParticipantViews(shown, kind, seated), done: countDone(all) }
@@ -79,7 +79,7 @@ function countDone(participants: readonly Participant[]): number {
  * time.
  */
 function peopleUnderChathamHouse(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
-  const shown = participants.filter(isListedOnAnyBoard)
+  const shown = participants.filter(isAlwaysListed)
   const { people, removed, ...counts } = buildParticipantViews(shown, kind, seated)
   return { ...counts, people: people.toSorted(byName), removed: removed.toSorted(byName) }
 }

@@ -145,11 +145,13 @@ function leavesItsPlace(before: EventVersion, after: EventVersion): boolean {
   return from !== null && !isPlaceUndecided(from) && from !== placeWithoutMapLink(after.place)
 }
 
+const hasNewStart = (before: EventVersion, after: EventVersion): boolean => +before.startsAt !== +after.startsAt
+
 const movesToOtherPlace = (before: EventVersion, after: EventVersion, { samePlace }: Choices): boolean =>
   leavesItsPlace(before, after) && !samePlace
 
 function outdatesScheduledMessages(before: EventVersion, after: EventVersion, choices: Choices): boolean {
-  if (+before.startsAt !== +after.startsAt) return true
+  if (hasNewStart(before, after)) return true
   // Our forms list the messages that will stop. A program isn't told, and would still count on them.
   if (choices.isFromProgram) return false
 
@@ -180,7 +182,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const isUpcoming = isPublishedAndUpcoming(after, now)
   const opens = isUpcoming && before.status !== 'published'
   const closes = before.status === 'published' && after.status !== 'published'
-  const isMoved = +before.startsAt !== +after.startsAt
+  const isMoved = hasNewStart(before, after)
   const hasNewTimeOrPlace = isMoved || movesToOtherPlace(before, after, choices)
   const isOutdated = ({ sendAt }: { sendAt: Date | null }) =>
     outdatesScheduledMessages(before, after, choices) && sendAt !== null && sendAt > now

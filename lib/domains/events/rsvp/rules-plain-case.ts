@@ -1,3 +1,4 @@
+import type { GuestState } from '#domains/events/rules-guest-state'
 import { answersToFormFields, checkRsvpAnswers } from '#domains/events/rules-rsvp-questions'
 import { hasFreeSeats } from '#domains/events/seats-and-waitlist/view'
 import { type EventPageView, isPast, type NameChoice } from '#domains/events/view'
@@ -7,13 +8,13 @@ import type { SentRsvpForm } from './view-sent-form.ts'
 // learns to ask or tell needs a condition here.
 
 type Form = Omit<SentRsvpForm, 'email' | 'subscribe'>
-type Board = { stage: string } | null
+type Board = { stage: 'before' | 'running' | 'closed' } | null
 
 /** What Confirm would show, and what came with the code. */
 export type CodeCase = {
   link: Form & {
     event: EventPageView
-    state: string
+    state: GuestState
     addressHasRsvp: boolean
     known: { otherName: string | null } | null
     mayActForGuest: boolean
@@ -41,11 +42,11 @@ export function isPlainCase({ link, board, ...given }: CodeCase): boolean {
 export function eventTakesForm(event: EventPageView, board: Board, form: Form): boolean {
   const seats = (form.mode && event.pools?.[form.mode]) ?? event
 
-  return isFormComplete(event, form) && hasFreeSeats(seats, 1 + form.plusOnes) && !losesTopic(board, form)
+  return hasAnswersAndAllowedParty(event, form) && hasFreeSeats(seats, 1 + form.plusOnes) && !losesTopic(board, form)
 }
 
-/** Whether a form has all that its event asks, and a party that it allows. The event may have been edited since. */
-export function isFormComplete(event: EventPageView, { name, mode, plusOnes, answers }: Form): boolean {
+/** A form may lack them if it was imported, or its event was edited since. */
+export function hasAnswersAndAllowedParty(event: EventPageView, { name, mode, plusOnes, answers }: Form): boolean {
   const { questions } = event
   if (!name || (event.pools && !mode) || plusOnes > event.plusOnes) return false
 

@@ -1,4 +1,4 @@
-import { actByRsvpLink } from '#app/act-by-rsvp-link'
+import { answerRsvpLinkForm, rsvpLinkForm } from '#app/rsvp-link-form'
 import { getPublicTopicsOfEvent } from '#domains/board/queries'
 import { getMovableVotes } from '#domains/board/queries-movable-votes'
 import { getRsvpLinkPageData, type RsvpLinkView } from '#domains/events/pages/queries'
@@ -24,11 +24,12 @@ export async function confirmIfPlain(call: CodeCall, code: RightCode): Promise<F
   const isPlain = link.ok && isPlainCase(await loadCase(call, code, link.value))
   if (!isPlain) return { to: named ? paths.rsvpWithNameChecked(token) : paths.rsvp(token) }
 
-  const done = await actByRsvpLink(call, token, untouchedConfirmOf(link.value, call.body))
+  const done = await answerRsvpLinkForm(call, token, untouchedConfirmOf(link.value, call.body))
   if (done.ok) return done.value
 
+  // Confirm gives the reason, as if it had been pressed.
   const values = { action: 'confirm', named: named ? 'on' : 'off' }
-  const draftId = await saveFormDraft(call.browser.hash, 'rsvp-link', { values, failure: done.failure })
+  const draftId = await saveFormDraft(call.browser.hash, rsvpLinkForm.name, { values, failure: done.failure })
   return { to: `${paths.rsvp(token)}?draft=${draftId}` }
 }
 

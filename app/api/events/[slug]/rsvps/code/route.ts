@@ -17,8 +17,8 @@ export const POST = handleForm(
     if (!code.ok) return code
 
     const { token, eventId } = code.value
-    const mayConfirm = body.confirm && bodyKind(request) === 'form'
-    const next: FormResult = mayConfirm
+    const asksToConfirm = body.confirm && bodyKind(request) === 'form'
+    const next: FormResult = asksToConfirm
       ? await confirmIfPlain(call, code.value)
       : { to: paths.rsvp(token), json: { token } }
 

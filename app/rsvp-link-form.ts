@@ -10,8 +10,11 @@ import type { ApiRequest } from '#lib/http/request-url-and-headers'
 import { paths } from '#lib/paths'
 import { ok, type Result } from '#lib/result'
 
+/** For `handleForm`: the name of the drafts that the page of an RSVP link reads, and that page. */
+export const rsvpLinkForm = { name: 'rsvp-link', back: ({ token }: { token: string }) => paths.rsvp(token) }
+
 /** Does what a button on the page of an RSVP link does, and leads back to that page. */
-export async function actByRsvpLink(
+export async function answerRsvpLinkForm(
   { actor, request }: { actor: Actor; request: ApiRequest },
   token: string,
   action: RsvpAction,

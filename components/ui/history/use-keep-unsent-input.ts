@@ -13,13 +13,13 @@ import {
 const textTypes = ['text', 'email', 'url', 'textarea']
 
 /**
- * Puts unsent text back into a form when its page returns. A browser does that for a document, but the router renders its
- * pages anew. The text is only in memory, so signing out, which loads a new document, forgets it.
+ * Puts unsent input back into a form when its page returns. A browser does that for a document, but the router renders its
+ * pages anew. The input is only in memory, so signing out, which loads a new document, forgets it.
  *
- * A form with `data-keeps-choices` gets its other controls back too. Don't give that to a form that shows saved settings,
- * where an unsaved choice would look saved.
+ * Every form gets its texts back, and one with `data-keeps-choices` its other controls too. Don't give that to a form
+ * that shows saved settings, where an unsaved choice would look saved.
  */
-export function useKeepTypedText(): void {
+export function useKeepUnsentInput(): void {
   const shownPath = usePathname()
   const [values] = useState(() => new Map<string, string>())
 
