@@ -12,8 +12,11 @@ export function CodeForm({ action, children }: { action: string; children: React
   const form = useRef<HTMLFormElement>(null)
   const lastSent = useRef({ digits: '', at: 0 })
 
-  // Browsers ignore `autofocus` at an address with a fragment.
-  useEffect(() => form.current?.querySelector<HTMLElement>('[name=code]')?.focus(), [])
+  // Browsers ignore `autofocus` at an address with a fragment, and the router scrolls a new page to its top.
+  useEffect(() => {
+    form.current?.querySelector<HTMLElement>('[name=code]')?.focus()
+    form.current?.scrollIntoView({ block: 'nearest' })
+  }, [])
 
   function sendIfComplete({ target, currentTarget }: FormEvent<HTMLFormElement>): void {
     const isInCodeField = target === currentTarget.elements.namedItem('code')
@@ -33,7 +36,7 @@ export function CodeForm({ action, children }: { action: string; children: React
       ref={form}
       method="post"
       action={action}
-      data-keeps-choices
+      data-keeps-all-input
       className="grid gap-4"
       onInput={sendIfComplete}
       onSubmit={skipRepeat}

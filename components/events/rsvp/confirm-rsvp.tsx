@@ -82,36 +82,41 @@ export function ConfirmRsvpPage(props: Props): ReactNode {
   const { token, link, membersOnly } = props
   const { known } = link
   if (!known?.rsvp && !known?.otherName) return <ConfirmForm {...props} />
+
+  const notice = <KnownEmailNotice name={link.name} mayRename={link.mayActForGuest} {...known} />
+  if (!known.rsvp || !known.otherName)
+    return (
+      <>
+        <ConfirmForm {...props} notice={notice} />
+        {membersOnly ? null : <RsvpForSecondPersonForm link={link} open={false} />}
+      </>
+    )
+
   return (
     <>
-      <KnownEmailNotice name={link.name} mayRename={link.mayActForGuest} {...known} />
-      {known.rsvp && known.otherName ? (
-        <>
-          {canAddPlusOne(link) ? (
-            <RsvpActionForm token={token} action="confirm">
-              <input type="hidden" name="asPlusOne" value="on" />
-              <SubmitButton wide>{t('Add a guest to my RSVP')}</SubmitButton>
-            </RsvpActionForm>
-          ) : null}
-          {membersOnly ? null : <RsvpForSecondPersonForm link={link} open />}
-          <RsvpActionForm token={token} action="confirm">
-            <SubmitButton variant="quiet" wide>
-              {t('Open my RSVP')}
-            </SubmitButton>
-          </RsvpActionForm>
-        </>
-      ) : (
-        <>
-          <ConfirmForm {...props} />
-          {membersOnly ? null : <RsvpForSecondPersonForm link={link} open={false} />}
-        </>
-      )}
+      {notice}
+      {canAddPlusOne(link) ? (
+        <RsvpActionForm token={token} action="confirm">
+          <input type="hidden" name="asPlusOne" value="on" />
+          <SubmitButton wide>{t('Add a guest to my RSVP')}</SubmitButton>
+        </RsvpActionForm>
+      ) : null}
+      {membersOnly ? null : <RsvpForSecondPersonForm link={link} open />}
+      <RsvpActionForm token={token} action="confirm">
+        <SubmitButton variant="quiet" wide>
+          {t('Open my RSVP')}
+        </SubmitButton>
+      </RsvpActionForm>
     </>
   )
 }
 
+/** The `notice` goes inside the form, since its sticky buttons can't rise above the form's top. */
+type ConfirmFormProps = Props & { notice?: ReactNode }
+
 /** A summary of the RSVP form, with the Confirm button. */
-function ConfirmForm({ token, link, draft, board, movableVotes, checkedNameWithCode, signedInAs }: Props): ReactNode {
+function ConfirmForm(props: ConfirmFormProps): ReactNode {
+  const { token, link, draft, board, movableVotes, checkedNameWithCode, signedInAs, notice } = props
   // If the guest already has an RSVP, Confirm keeps its kind of seat, and its plus-ones have a field of their own.
   const isNew = !link.known?.rsvp
   const full = isNew && isFull(link.event)
@@ -120,9 +125,7 @@ function ConfirmForm({ token, link, draft, board, movableVotes, checkedNameWithC
   return (
     <RsvpActionForm token={token} action="confirm">
       <TimeZoneField />
-      {isNew && link.mayActForGuest && link.known?.otherName ? (
-        <TypedNameField name={link.known.otherName} draft={draft} />
-      ) : null}
+      {notice}
       {isNew ? <h2 className="text-title">{t('One step left')}</h2> : null}
       <p>
         {isNew
@@ -136,9 +139,10 @@ function ConfirmForm({ token, link, draft, board, movableVotes, checkedNameWithC
       </p>
       {isTopicLost ? <p>{t('The board is closed, so we can’t add your topic.')}</p> : null}
       {link.mayActForGuest ? null : <SignInToEdit link={link} />}
+      {/* One running text, since the buttons leave a phone little room for it. */}
       <ul className="font-semibold wrap-anywhere [form:has(details[open])>&]:hidden">
         {rsvpSummaryLines(shown).map(([first, second]) => (
-          <li key={`${first} ${second}`}>
+          <li key={`${first} ${second}`} className="inline not-last:after:font-normal not-last:after:content-['_·_']">
             <bdi>{first}</bdi> {second ? <bdi>{second}</bdi> : null}
           </li>
         ))}
@@ -146,6 +150,9 @@ function ConfirmForm({ token, link, draft, board, movableVotes, checkedNameWithC
       <StickyButtons>
         <ChangeDetails link={link} draft={draft} board={board} />
         <SavedPlusOnesField link={link} draft={draft} />
+        {isNew && link.mayActForGuest && link.known?.otherName ? (
+          <TypedNameField name={link.known.otherName} draft={draft} />
+        ) : null}
         {movableVotes ? <MoveVotesField votes={movableVotes} draft={draft} /> : null}
         <ShowNameFields choice={link.nameChoice} draft={draft} startsChecked={checkedNameWithCode} />
         <SubmitButton wide>{full && !link.event.approves ? t('Join the waitlist') : t('Confirm')}</SubmitButton>

@@ -40,7 +40,7 @@ function SaveSeatForm({ token, invitation, draft }: Props): ReactNode {
   const field = draftFieldOf(draft, 'rsvp')
 
   return (
-    <form method="post" action={paths.api.invitation(token)} data-keeps-choices className="flex flex-col gap-4">
+    <form method="post" action={paths.api.invitation(token)} data-keeps-all-input className="flex flex-col gap-4">
       <TimeZoneField />
       {name || forwarded ? null : <TextInput {...field('name')} label={t('Your name')} autoComplete="name" required />}
       <ExtraRsvpFields event={event} draft={draft} />

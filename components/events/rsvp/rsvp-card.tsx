@@ -106,7 +106,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
   // Guests without an account may need their RSVP link resent even after RSVPs have closed.
   const canResendLink = props.member === null && upcoming
   // The code of a form that was sent before the deadline works after it.
-  const mayStillConfirm = canResendLink && Boolean(props.code)
+  const mayStillConfirm = upcoming && Boolean(props.code)
   const isOnlyWayToCall = props.lacksCall === true && (full || !open || props.remembered !== null)
   return (
     <Card as="section" tone={open ? 'act' : 'plain'} id="rsvp" aria-labelledby="rsvp-title" className="scroll-mt-6">
@@ -154,7 +154,7 @@ function RsvpCardBody({
   full,
   undo,
 }: RsvpCardProps & { full: boolean; undo: UndoView | null }): ReactNode {
-  if (sent && !member) return <RsvpSentNotice event={event} board={board} code={code} mailbox={mailbox} />
+  if (code || (sent && !member)) return <RsvpSentNotice event={event} board={board} code={code} mailbox={mailbox} />
   if (remembered)
     return (
       <div className="grid gap-4">
@@ -259,7 +259,7 @@ function MemberRsvp({
       </form>
     )
   return (
-    <form key={JSON.stringify(draft?.values)} action={acts.rsvp} data-keeps-choices className="grid gap-4">
+    <form key={JSON.stringify(draft?.values)} action={acts.rsvp} data-keeps-all-input className="grid gap-4">
       <FormErrors failure={draft?.failure} scope="rsvp" />
       <TimeZoneField />
       <input type="hidden" name="eventId" value={event.id} />
@@ -323,7 +323,7 @@ function ModeratorRsvp({ event, acts, full, nameChoice, draft }: ModeratorRsvpPr
     <div className="grid gap-4">
       <p>{t('You run the board, so you don’t need a seat.')}</p>
       {full ? null : (
-        <form action={acts.rsvp} data-keeps-choices className="grid gap-5">
+        <form action={acts.rsvp} data-keeps-all-input className="grid gap-5">
           <input type="hidden" name="eventId" value={event.id} />
           <input type="hidden" name="slug" value={event.slug} />
           {event.pools ? <InPersonOrOnlineField pools={event.pools} scope="rsvp" chosen={null} /> : null}

@@ -21,7 +21,7 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
   const field = draftFieldOf(draft, 'rsvp')
 
   return (
-    <form method="post" action={paths.api.rsvps(event.slug)} data-keeps-choices className="@container grid gap-4">
+    <form method="post" action={paths.api.rsvps(event.slug)} data-keeps-all-input className="@container grid gap-4">
       <FormErrors failure={draft?.failure} scope="rsvp" />
       <FillInNameFromBoard eventId={event.id} />
       <div className="grid items-start gap-4 @md:grid-cols-2">

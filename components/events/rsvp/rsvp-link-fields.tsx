@@ -13,7 +13,12 @@ type RsvpActionFormProps = { token: string; action: string; children: ReactNode 
 
 export function RsvpActionForm({ token, action, children }: RsvpActionFormProps): ReactNode {
   return (
-    <form method="post" action={paths.api.rsvp(token)} className="flex flex-col gap-5">
+    <form
+      method="post"
+      action={paths.api.rsvp(token)}
+      data-keeps-all-input={action === 'confirm' || undefined}
+      className="flex flex-col gap-5"
+    >
       <input type="hidden" name="action" value={action} />
       {children}
     </form>

@@ -16,8 +16,8 @@ const textTypes = ['text', 'email', 'url', 'textarea']
  * Puts unsent input back into a form when its page returns. A browser does that for a document, but the router renders its
  * pages anew. The input is only in memory, so signing out, which loads a new document, forgets it.
  *
- * Every form gets its texts back, and one with `data-keeps-choices` its other controls too. Don't give that to a form
- * that shows saved settings, where an unsaved choice would look saved.
+ * Most forms get only the texts of their empty fields back. One with `data-keeps-all-input` gets everything. Don't give that
+ * to a form that shows saved settings, where an unsaved change would look saved.
  */
 export function useKeepUnsentInput(): void {
   const shownPath = usePathname()
@@ -50,11 +50,19 @@ export function useKeepUnsentInput(): void {
 }
 
 function restore(control: FormControl, value: string): void {
+  if (value === valueOfControl(control)) return
+  // A filled field may have a newer value.
+  if (control.value && !keepsAllInput(control.form)) return
+
   if (isCheckable(control)) control.checked = value === 'true'
   else if (control instanceof HTMLSelectElement) restoreOption(control, value)
-  // A filled field may have a newer value.
-  else if (!control.value) control.value = value
+  else control.value = value
+
+  // Otherwise the form would send a change that no one sees.
+  control.closest('details')?.setAttribute('open', '')
 }
+
+const keepsAllInput = (form: HTMLFormElement | null): boolean => form?.hasAttribute('data-keeps-all-input') === true
 
 /** The page may no longer offer that option. */
 function restoreOption(select: HTMLSelectElement, value: string): void {
@@ -79,5 +87,5 @@ function isKept(control: EventTarget | null): control is FormControl {
   const { form, id, type } = control
   if (id === '' || !form?.hasAttribute('action') || keepsOwnDraft(form)) return false
 
-  return textTypes.includes(type) || (form.hasAttribute('data-keeps-choices') && holdsUserInput(control))
+  return textTypes.includes(type) || (keepsAllInput(form) && holdsUserInput(control))
 }

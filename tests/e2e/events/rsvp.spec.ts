@@ -1,4 +1,4 @@
-import { expect } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import ICAL from 'ical.js'
 import { test } from '#tests/e2e/support/browser'
 import {
@@ -161,6 +161,20 @@ test('an unknown URL answers 404 with a page', async ({ page, request }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, timezoneId: 'Asia/Tokyo' })
 
+  async function readConductAndReturn(page: Page): Promise<void> {
+    await page.locator('a[href="/conduct"]').first().tap()
+    await expect(page).toHaveURL('/conduct')
+    await page.goBack()
+  }
+
+  async function sendForm(page: Page, slug: string, name: string, email: string): Promise<void> {
+    await page.goto(`/events/${slug}#rsvp`)
+    await page.getByLabel('Your name').fill(name)
+    await page.getByLabel('Email', { exact: true }).fill(email)
+    await saveSeatButton(page).tap()
+    await expect(page.getByLabel('Code', { exact: true })).toBeFocused()
+  }
+
   test('a guest gets a seat with one button and the code, and loses nothing on the way', async ({ page, request }) => {
     const [typo, email] = [freshAddress('garce'), freshAddress('grace')]
     const seats = { mode: 'hybrid', place: 'Back room', separateSeats: true, capacity: 8, plusOnes: 1 }
@@ -184,9 +198,7 @@ test.describe('on a phone', () => {
     await card.getByLabel('Invite me to future events too').check()
     const typed = await formValues()
 
-    await page.locator('a[href="/conduct"]').first().tap()
-    await expect(card).toBeHidden()
-    await page.goBack()
+    await readConductAndReturn(page)
     await expect.poll(formValues).toEqual(typed)
 
     await saveSeatButton(card).tap()
@@ -197,6 +209,8 @@ test.describe('on a phone', () => {
     await expect(card.getByRole('alert')).toHaveCount(0)
 
     await card.getByLabel('Email', { exact: true }).fill(email)
+    await readConductAndReturn(page)
+    await expect(card.getByLabel('Email', { exact: true })).toHaveValue(email)
     await saveSeatButton(card).tap()
     await expect(code).toBeFocused()
 
@@ -205,6 +219,10 @@ test.describe('on a phone', () => {
     await expect(code).toBeFocused()
     for (const part of [card.getByText('Check your email.'), code]) await expect(part).toBeInViewport({ ratio: 1 })
     expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+
+    await page.getByRole('link', { name: 'Propose a topic' }).first().tap()
+    await page.locator(`a[href="/events/${event.slug}"]`).filter({ visible: true }).first().tap()
+    await expect(code).toBeInViewport({ ratio: 1 })
 
     await card.getByLabel('Show my name').check()
     await code.fill(await awaitConfirmCode(request, email))
@@ -219,10 +237,7 @@ test.describe('on a phone', () => {
   test('at a full event, the code leads to Confirm, which keeps the name checked', async ({ page, request }) => {
     const email = freshAddress('grace')
     const event = await aMeeting('Full before the code', { capacity: 1 })
-    await page.goto(`/events/${event.slug}#rsvp`)
-    await page.getByLabel('Your name').fill('Grace')
-    await page.getByLabel('Email', { exact: true }).fill(email)
-    await saveSeatButton(page).tap()
+    await sendForm(page, event.slug, 'Grace', email)
     await saveSeat(request, event.slug, freshAddress('bo'))
 
     await page.getByLabel('Show my name').check()
@@ -230,7 +245,31 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('button', { name: 'Join the waitlist' })).toBeInViewport({ ratio: 1 })
     await expect(page.getByLabel('Show my name')).toBeChecked()
 
+    await page.getByText('Change details').tap()
+    await page.getByLabel('Your name').fill('Grace H.')
+    await page.getByLabel('Show my name').uncheck()
+    await readConductAndReturn(page)
+    await expect(page.getByRole('textbox', { name: 'Your name' })).toHaveValue('Grace H.')
+    await expect(page.getByLabel('Show my name')).not.toBeChecked()
+
     await page.goto(`/events/${event.slug}`)
-    await expect(page.getByLabel('Your name')).toBeVisible()
+    await expect(page.getByLabel('Email', { exact: true })).toBeVisible()
+  })
+
+  test('a second event still takes its code once the first has signed the guest in', async ({ page, request }) => {
+    const email = freshAddress('grace')
+    const [first, second] = [await aMeeting('The weekly one'), await aMeeting('The monthly one')]
+    const enterCode = (digits: string) => page.getByLabel('Code', { exact: true }).fill(digits)
+    await sendForm(page, second.slug, 'Gracie', email)
+    const codeOfSecond = await awaitConfirmCode(request, email)
+    await sendForm(page, first.slug, 'Grace', email)
+    await awaitMail(request, email, /Confirm your RSVP: The weekly one/)
+    await enterCode(await awaitConfirmCode(request, email))
+    await expectSeatSaved(page)
+
+    await page.goto(`/events/${second.slug}`)
+    await enterCode(codeOfSecond)
+    for (const control of [page.getByLabel('Change my name to Gracie'), page.getByRole('button', { name: 'Confirm' })])
+      await expect(control).toBeInViewport({ ratio: 1 })
   })
 })

@@ -78,10 +78,8 @@ export async function loadEventPage(actor: Actor, stored: EventPageView, query: 
   const callAlternative = join || !event.pools ? null : await getCallAlternative(actor, event, remembered)
   const meetingIsOpen = isMeetingTime(stored, new Date())
 
-  const hasOtherContent = Boolean(
-    over || actor.kind === 'member' || remembered || loaded.rsvpDraft || loaded.resendDraft,
-  )
-  const code = await loadCodeStep(event.id, { query, hasOtherContent })
+  const hasOtherContent = Boolean(over || query.again || remembered || loaded.rsvpDraft || loaded.resendDraft)
+  const code = await loadCodeStep(event, { actor, query, hasOtherContent })
   const sentTo = query.sent === 'link' ? await currentSentForm('rsvp-again') : null
   const mailbox = env().mode === 'local' ? paths.localMail() : null
 
