@@ -21,6 +21,7 @@ import type { EventRole } from '#domains/events/roles/rules'
 import { listRolesLostOnCancel } from '#domains/events/roles/store'
 import { readNameChoice } from '#domains/events/rsvp/name-choice'
 import { previewCancellationUndo } from '#domains/events/rsvp/queries-undo-cancellation'
+import { sentFormOf } from '#domains/events/rsvp/sent-form'
 import { findRsvpLink, hasPrivilegedRole, type RsvpLink } from '#domains/events/rsvp/store'
 import type { UndoView } from '#domains/events/rsvp/view-undo-cancellation'
 import {
@@ -266,14 +267,9 @@ function requestedDetailsOf(
 ): Pick<RsvpLinkView, 'topic' | 'mode' | 'plusOnes' | 'answers' | 'subscribe'> {
   if (!request) return { topic: '', mode: null, plusOnes: 0, answers: null, subscribe: false }
 
+  const { topic, subscribe, mode, plusOnes, answers } = sentFormOf(request)
   const isConfirmed = request.confirmedAt !== null
-  return {
-    topic: isConfirmed ? '' : (request.topic ?? ''),
-    mode: request.mode as SeatMode | null,
-    plusOnes: request.plusOnes,
-    answers: request.answers as Answer[] | null,
-    subscribe: !isConfirmed && request.subscribe,
-  }
+  return { topic: isConfirmed ? '' : topic, subscribe: !isConfirmed && subscribe, mode, plusOnes, answers }
 }
 
 /** @param seat - the RSVP that the paths name; null for the paths that everyone gets */

@@ -1,6 +1,7 @@
 import type { Answer } from '#domains/events/rules-rsvp-questions'
 import type { SeatMode } from '#domains/events/schema'
 import { db } from '#lib/db/client'
+import type { RsvpRequest } from '#lib/db/generated/client'
 import { hourMs } from '#lib/time/lengths'
 import { browserKeyOf } from './code.ts'
 import { findLatestRequestOfBrowser } from './store.ts'
@@ -14,7 +15,10 @@ export async function getSentRsvpForm(eventId: string, browserHash: string | nul
   const request = browserHash && (await findLatestRequestOfBrowser(db(), eventId, browserKeyOf(browserHash)))
   if (!request || request.createdAt.getTime() <= Date.now() - shownForMs) return null
 
-  const { name, email, topic, mode, plusOnes, answers, subscribe } = request
+  return sentFormOf(request)
+}
+
+export function sentFormOf({ name, email, topic, mode, plusOnes, answers, subscribe }: RsvpRequest): SentRsvpForm {
   return {
     name,
     email,
