@@ -89,6 +89,7 @@ export const paths = {
     `/events/${encodePart(slug)}/board?idea=${encodePart(idea)}${proposeFragment}`,
   allNotes: (page = 1) => `/notes${queryString({ page })}`,
   notes: (slug: string) => `/notes/${encodePart(slug)}`,
+  sharedNotes: (slug: string, key: string) => `/notes/${encodePart(slug)}${queryString({ key })}`,
   topic: (eventSlug: string, slug: string) => `/notes/${encodePart(eventSlug)}/${encodePart(slug)}`,
   /** The URL that redirects to the target of the wiki link `[[name]]`. */
   named: (name: string, eventId?: string) =>

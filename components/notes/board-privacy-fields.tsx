@@ -13,14 +13,14 @@ import type { BoardPrivacyInfo } from '#domains/notes/board-privacy'
 import { t } from '#lib/translation/t'
 import { useFormData } from './use-form-data.ts'
 
-type Props = { scope: string; record: BoardPrivacyInfo; typed: FormValues; isPublished: boolean; mayPublish: boolean }
+type Props = { scope: string; record: BoardPrivacyInfo; typed: FormValues; hasReaders: boolean; mayPublish: boolean }
 
 /** Sets who can read the board's notes, and whether the Chatham House Rule applies. `typed` has the form's values. */
-export function BoardPrivacyFields({ scope, record, typed, isPublished, mayPublish }: Props): ReactNode {
+export function BoardPrivacyFields({ scope, record, typed, hasReaders, mayPublish }: Props): ReactNode {
   const membersOnly = useIsMembersOnly()
   const wasSubmitted = typed.chathamHouseWas !== undefined
   const initial = {
-    notesHidden: wasSubmitted ? typed.notesHidden === 'on' : record.notesHidden || !isPublished,
+    notesHidden: wasSubmitted ? typed.notesHidden === 'on' : record.notesHidden || !hasReaders,
     chathamHouse: wasSubmitted ? typed.chathamHouse === 'on' : record.chathamHouse,
   }
   const [willBeHidden, setWillBeHidden] = useState(initial.notesHidden)
@@ -40,7 +40,7 @@ export function BoardPrivacyFields({ scope, record, typed, isPublished, mayPubli
             {...notesHiddenCheckbox()}
             defaultChecked={initial.notesHidden}
             hint={
-              willBeHidden ? hiddenNotesHint(record.notesHidden, isPublished, membersOnly) : openNotesHint(membersOnly)
+              willBeHidden ? hiddenNotesHint(record.notesHidden, hasReaders, membersOnly) : openNotesHint(membersOnly)
             }
           />
         </>
@@ -67,10 +67,10 @@ function openNotesHint(membersOnly: boolean): string {
     : t('Anyone can read the board’s notes, including what you edit out here.')
 }
 
-function hiddenNotesHint(isHidden: boolean, isPublished: boolean, membersOnly: boolean): string {
+function hiddenNotesHint(isHidden: boolean, hasReaders: boolean, membersOnly: boolean): string {
   const topics = membersOnly ? t('All members still see the topics.') : t('Topics stay public.')
   const hint = `${notesHiddenHintOf(membersOnly)} ${topics}`
 
   if (isHidden) return hint
-  return `${hint} ${isPublished ? t('This applies once you save.') : t('This applies once you publish.')}`
+  return `${hint} ${hasReaders ? t('This applies once you save.') : t('This applies once you share or publish.')}`
 }

@@ -7,7 +7,6 @@ import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { TextLink } from '#components/ui/text-link.tsx'
 import type { PendingThanks } from '#domains/events/feedback/schema'
 import type { BoardPrivacyInfo } from '#domains/notes/board-privacy'
 import type { NotesForEditor } from '#domains/notes/view'
@@ -45,23 +44,21 @@ export function NotesWorkspace({
   if (!notes && loaded.waitsForBoard)
     return <OpenBoardEmptyState loaded={loaded} closeBoard={closeBoard} isOver={isOver} />
   if (!notes) return <NotesNotStarted loaded={loaded} begin={begin} />
-  if (!mayPublish && notes.status === 'published') return <PublishedNotice unsaved={history.resumed?.markdown} />
+  if (!mayPublish && notes.visibility !== 'draft')
+    return <OrganizersOnlyNotice isShared={notes.visibility === 'shared'} unsaved={history.resumed?.markdown} />
 
   return (
     <>
-      {board === 'running' && notes.status === 'draft' ? (
+      {board === 'running' && notes.visibility === 'draft' ? (
         <OpenBoardNotice loaded={loaded} closeBoard={closeBoard} isOver={isOver} />
       ) : null}
       <NotesForm
-        {...{ who, notes, board, missing, history, record, mayPublish }}
+        {...{ who, notes, board, missing, history, record, mayPublish, thanks, isOver }}
         action={write}
         eventId={event.id}
         came={loaded.came}
       >
         <input type="hidden" name="warnedQuotes" value={loaded.hiddenWords.length} readOnly />
-        {thanks && mayPublish ? (
-          <NotesRecipientsHint {...thanks} eventId={event.id} isDraft={notes.status === 'draft'} isOver={isOver} />
-        ) : null}
         {board === 'closed' ? (
           <p className="text-muted">
             {tRich(
@@ -77,11 +74,11 @@ export function NotesWorkspace({
   )
 }
 
-/** The notice for editors who can't save because the notes are published. They can still copy their unsaved text. */
-function PublishedNotice({ unsaved }: { unsaved: string | undefined }): ReactNode {
+/** The notice for editors who can't save because the notes are shared or published. They can still copy their unsaved text. */
+function OrganizersOnlyNotice({ isShared, unsaved }: { isShared: boolean; unsaved: string | undefined }): ReactNode {
   return (
     <div className="grid gap-6">
-      <Notice title={t('These notes are published.')}>
+      <Notice title={isShared ? t('These notes are shared by link.') : t('These notes are published.')}>
         {t('Only an organizer can change them now.')}
         {unsaved ? ` ${t('Copy your unsaved text to send it to one.')}` : ''}
       </Notice>
@@ -96,31 +93,6 @@ function PublishedNotice({ unsaved }: { unsaved: string | undefined }): ReactNod
         />
       ) : null}
     </div>
-  )
-}
-
-function NotesRecipientsHint({
-  guests,
-  asked,
-  isQueued,
-  waitsUntil,
-  eventId,
-  isDraft,
-  isOver,
-}: PendingThanks & { eventId: string; isDraft: boolean; isOver: boolean }): ReactNode {
-  const after = isDraft ? 'publishing' : isQueued ? 'nothing' : 'saving'
-  const isGoingOut = !isDraft && isQueued && isOver && !waitsUntil
-  if (guests + asked === 0 || isGoingOut) return null
-  return (
-    <p className="text-muted">
-      {recipientsText(guests, asked, after, isOver)}{' '}
-      {guests > 0 ? (
-        <TextLink href={paths.organizeMessages(eventId)}>
-          {asked > 0 ? t('Turn that off for guests') : t('Turn that off')}
-        </TextLink>
-      ) : null}
-      {isDraft && isOver ? <span className="block">{t('You then have ten minutes for corrections.')}</span> : null}
-    </p>
   )
 }
 
@@ -141,27 +113,5 @@ function NotesNotStarted({ loaded, begin }: { loaded: NotesForEditor; begin: For
     >
       {words}
     </EmptyState>
-  )
-}
-
-function recipientsText(
-  guests: number,
-  asked: number,
-  after: 'publishing' | 'saving' | 'nothing',
-  isOver: boolean,
-): string {
-  if (asked === 0)
-    return t(
-      '{after, select, publishing {When you publish, we’ll} saving {When you save, we’ll} other {We’ll}} email the notes to {guests, plural, one {the guest who had a seat or came} other {the # guests who had a seat or came}}{isOver, select, true {.} other {, once the event is over.}}',
-      { after, isOver, guests },
-    )
-  if (guests === 0)
-    return t(
-      '{after, select, publishing {When you publish, we’ll} saving {When you save, we’ll} other {We’ll}} email the notes to {asked, plural, one {the person who asked for them or couldn’t make it} other {the # people who asked for them or couldn’t make it}}{isOver, select, true {.} other {, once the event is over.}}',
-      { after, isOver, asked },
-    )
-  return t(
-    '{after, select, publishing {When you publish, we’ll} saving {When you save, we’ll} other {We’ll}} email the notes to {guests, plural, one {the guest who had a seat or came} other {the # guests who had a seat or came}}, and to {asked, plural, one {the person who asked for them or couldn’t make it} other {the # people who asked for them or couldn’t make it}}{isOver, select, true {.} other {, once the event is over.}}',
-    { after, isOver, guests, asked },
   )
 }

@@ -10,6 +10,7 @@ import { VersionList } from '#components/editor/saved-version-list.tsx'
 import { type RenderText, TextPreview } from '#components/editor/text-preview.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { useForm } from '#components/ui/form/use-form.ts'
+import type { PendingThanks } from '#domains/events/feedback/schema'
 import type { BoardPrivacyInfo } from '#domains/notes/board-privacy'
 import type { NotesForEditor } from '#domains/notes/view'
 import type { TextHistory } from '#domains/site/rules-text-versions'
@@ -17,6 +18,7 @@ import { t } from '#lib/translation/t'
 import { BoardPrivacyFields } from './board-privacy-fields.tsx'
 import { MissingBoardItems } from './missing-board-items.tsx'
 import { notesToFormValues } from './notes-form-values.ts'
+import { NotesRecipients } from './notes-recipients.tsx'
 import { NotesVisibilityHint } from './notes-visibility-hint.tsx'
 import { ParticipantNamesWarning } from './participant-names-warning.tsx'
 import { PhotosField } from './photos-field.tsx'
@@ -46,6 +48,8 @@ export function NotesForm({
   came,
   record,
   mayPublish,
+  thanks,
+  isOver,
   children,
 }: {
   /** The signed-in person's id, under which the unsaved draft is stored. */
@@ -60,7 +64,10 @@ export function NotesForm({
   came: number | null
   record: BoardPrivacyInfo | null
   mayPublish: boolean
-  /** Text below the buttons that says what publishing does, and further hidden fields. */
+  /** Who is still to get the notes by email. Null unless the viewer may publish. */
+  thanks: PendingThanks | null
+  isOver: boolean
+  /** Text below the buttons, and further hidden fields. */
   children?: ReactNode
 }): ReactNode {
   const { state, submit, field, typed } = useForm(action, {
@@ -68,7 +75,8 @@ export function NotesForm({
     defaults: (result) => editorFormValuesOf(notesToFormValues(notes), history, result),
   })
   const text = { textKind: 'notes', textId: eventId } as const
-  const isPublished = notes.status === 'published'
+  const { visibility } = notes
+  const hasReaders = visibility !== 'draft'
   const [marksNames, setMarksNames] = useState(false)
   const link = { optional: true, inputMode: 'url', placeholder: 'https://', autoComplete: 'off' } as const
   const renderPreview: RenderText = (tree) => <RenderedEventNotes tree={tree} hadClosingRound={board === 'closed'} />
@@ -84,7 +92,7 @@ export function NotesForm({
         <EditorNotices
           {...{ scope, state, typed, history }}
           draft={{ who, name: draftName }}
-          saveIntent={saveIntentOf(isPublished)}
+          saveIntent={saveIntentOf(hasReaders)}
         />
         {missing.length > 0 ? <MissingBoardItems items={missing} typed={typed} /> : null}
         <div className="grid gap-1.5">
@@ -116,13 +124,19 @@ export function NotesForm({
           hint={attendanceHint(notes, came)}
         />
         {/* Last, so that a stray Tab and a space in the text can't change them. */}
-        {record ? <BoardPrivacyFields {...{ scope, record, typed, isPublished, mayPublish }} /> : null}
+        {record ? <BoardPrivacyFields {...{ scope, record, typed, hasReaders, mayPublish }} /> : null}
       </div>
       <div className="grid gap-5">
         {record ? <ParticipantNamesWarning {...{ record, typed }} onChathamHouseChange={setMarksNames} /> : null}
         <PrivateDetailsWarning callUrls={record?.callUrls ?? []} typed={typed} />
-        <NotesVisibilityHint {...{ isPublished, mayPublish }} eventIsDraft={record?.eventIsDraft === true} />
-        <SaveAndPublishButtons isPublished={isPublished} mayPublish={mayPublish} unpublish="unpublish" />
+        <NotesVisibilityHint {...{ visibility, mayPublish }} eventIsDraft={record?.eventIsDraft === true} />
+        {thanks ? <NotesRecipients {...{ scope, typed, thanks, eventId, visibility, isOver }} /> : null}
+        <SaveAndPublishButtons
+          isPublished={visibility === 'published'}
+          sharing={visibility === 'shared' ? 'on' : 'off'}
+          mayPublish={mayPublish}
+          unpublish="unpublish"
+        />
         {children}
         <VersionList history={history} />
       </div>

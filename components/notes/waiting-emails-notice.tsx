@@ -4,7 +4,7 @@ import type { FormAction } from '#components/ui/form/form-state.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { PendingThanks } from '#domains/events/feedback/schema'
-import type { NotesEvent } from '#domains/notes/view'
+import type { NotesEvent, NotesVisibility } from '#domains/notes/view'
 import { paths } from '#lib/paths'
 import { formatTime } from '#lib/time/date-format'
 import type { HourCycle } from '#lib/time/local-format'
@@ -15,17 +15,20 @@ import { SendNowButton } from './send-now-button.tsx'
 type Props = {
   event: Pick<NotesEvent, 'id' | 'overAt' | 'timeZone'>
   /** The saved notes. */
-  markdown: string
+  notes: { markdown: string; visibility: NotesVisibility }
   thanks: PendingThanks | null
   hourCycle: HourCycle
   isOver: boolean
   sendNow: FormAction
 }
 
-/** In the minutes after publishing: when the emails with the notes leave, and to how many people. */
-export function WaitingEmailsNotice({ event, markdown, thanks, hourCycle, isOver, sendNow }: Props): ReactNode {
-  const count = thanks ? thanks.guests + thanks.asked : 0
-  if (!thanks?.waitsUntil || count === 0) return null
+/** In the minutes after publishing or sharing: when the emails with the notes leave, and to how many people. */
+export function WaitingEmailsNotice({ event, notes, thanks, hourCycle, isOver, sendNow }: Props): ReactNode {
+  if (!thanks?.waitsUntil || notes.visibility === 'draft') return null
+
+  const isPublished = notes.visibility === 'published'
+  const count = thanks.guests + thanks.added + (isPublished ? thanks.others : 0)
+  if (count === 0) return null
 
   const time = `${formatTime(thanks.waitsUntil, event.timeZone, hourCycle)} ${shortZoneName(event.timeZone)}`
   const waitsForEnd = new Date(event.overAt) > thanks.waitsUntil
@@ -35,8 +38,14 @@ export function WaitingEmailsNotice({ event, markdown, thanks, hourCycle, isOver
 
   return (
     <Notice silent title={title} className="mb-8">
-      <p>{t('Until then, you can save corrections. Unpublishing stops the emails.')}</p>
-      {waitsForEnd ? <p>{t('Someone who asks for the notes now gets them at {time}.', { time })}</p> : null}
+      <p>
+        {isPublished
+          ? t('Until then, you can save corrections. Unpublishing stops the emails.')
+          : t('Until then, you can save corrections. If you stop sharing, they aren’t sent.')}
+      </p>
+      {waitsForEnd && isPublished ? (
+        <p>{t('Someone who asks for the notes now gets them at {time}.', { time })}</p>
+      ) : null}
       <div className="mt-2 flex flex-wrap items-start gap-3">
         <ButtonLink href={paths.organizeThankYou(event.id)} variant="secondary" size="small">
           {t('Read the thank-you')}
@@ -44,7 +53,7 @@ export function WaitingEmailsNotice({ event, markdown, thanks, hourCycle, isOver
         {/* Before the event's end, the button could send nothing. */}
         {isOver ? (
           <SingleButtonForm action={sendNow} fields={{ eventId: event.id }} className="grid justify-items-start gap-3">
-            <SendNowButton saved={markdown} />
+            <SendNowButton saved={notes.markdown} />
           </SingleButtonForm>
         ) : null}
       </div>

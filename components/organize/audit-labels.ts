@@ -81,6 +81,8 @@ const actionLabels = perLanguage(
     'notes-begun': tIn('audit log', 'started the notes'),
     'notes-saved': tIn('audit log', 'saved the notes'),
     'notes-published': tIn('audit log', 'published the notes'),
+    'notes-shared': tIn('audit log', 'shared the notes by link'),
+    'notes-unshared': tIn('audit log', 'stopped sharing the notes'),
     'notes-sent-now': tIn('audit log', 'emailed the notes without waiting'),
     'notes-withdrawn': tIn('audit log', 'unpublished the notes'),
     'notes-privacy-changed': tIn('audit log', 'changed who can read the board’s notes or names'),

@@ -6,10 +6,22 @@ import { cx } from '#components/ui/cx.ts'
 import { useBrowserValue } from '#components/ui/use-browser-value.ts'
 import { t } from '#lib/translation/t'
 
-type Props = { label: string; button?: string; text: string; short?: boolean }
+type Props = {
+  label: string
+  button?: string
+  text: string
+  short?: boolean /** Further buttons, beside Copy. */
+  children?: ReactNode
+}
 
 /** A read-only box that selects its text on focus. Has a Copy button if the browser offers the clipboard API. */
-export function CopyableTextBox({ label, text, short = false, button = t('Copy to clipboard') }: Props): ReactNode {
+export function CopyableTextBox({
+  label,
+  text,
+  short = false,
+  button = t('Copy to clipboard'),
+  children,
+}: Props): ReactNode {
   const box = useRef<HTMLTextAreaElement>(null)
   const [copied, setCopied] = useState<boolean | null>(null)
   const hasClipboard = useBrowserValue(() => Boolean(navigator.clipboard), false)
@@ -34,20 +46,23 @@ export function CopyableTextBox({ label, text, short = false, button = t('Copy t
         // Use larger text on touch screens, because iPhones zoom in on a field with text below 16 px.
         className={cx('input fact pointer-coarse:text-body', short && 'min-h-0')}
       />
-      {hasClipboard ? (
-        <p className="flex flex-wrap items-center gap-3">
+      <div className="flex flex-wrap items-center gap-3 empty:hidden">
+        {hasClipboard ? (
           <Button variant="secondary" size="small" onClick={copy}>
             {button}
           </Button>
+        ) : null}
+        {children}
+        {hasClipboard ? (
           <span role="status" className="text-fine text-muted">
-            {copied === null
-              ? null
-              : copied
-                ? t('Copied')
-                : t('Your browser blocked that. The text is selected, so you can copy it yourself.')}
+            {copied === null ? null : outcomeText(copied)}
           </span>
-        </p>
-      ) : null}
+        ) : null}
+      </div>
     </div>
   )
+}
+
+function outcomeText(isCopied: boolean): string {
+  return isCopied ? t('Copied') : t('Your browser blocked that. The text is selected, so you can copy it yourself.')
 }

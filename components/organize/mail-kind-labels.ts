@@ -42,6 +42,7 @@ const mailKindLabels = perLanguage(
     'event-thanks': t('Thank-you'),
     'notes-request': t('Confirm a request for notes'),
     'notes-sent': t('Notes, on request'),
+    'notes-to-subscriber': t('Notes, to a subscriber'),
     'guest-message': t('Message from an organizer'),
     'event-announced': t('New event (to subscribers)'),
     'offer-request': t('Confirm an offer'),

@@ -83,6 +83,8 @@ export type AuditActions = {
   'notes-begun': { subject: 'notes' }
   'notes-saved': { subject: 'notes' }
   'notes-published': { subject: 'notes' }
+  'notes-shared': { subject: 'notes' }
+  'notes-unshared': { subject: 'notes' }
   'notes-sent-now': { subject: 'notes' }
   'notes-withdrawn': { subject: 'notes' }
   'notes-privacy-changed': { subject: 'notes' }

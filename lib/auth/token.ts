@@ -19,6 +19,7 @@ export type TokenPurpose =
   | 'reminders'
   | 'feedback'
   | 'notes-request'
+  | 'shared-notes'
   | 'calendar'
   | 'one-more-press'
 
@@ -33,6 +34,9 @@ export type TokenScope = {
 
 /** A parsed token whose signature and expiry have not been verified yet. `checkToken` verifies them. */
 export type UncheckedToken = { id: string; expiresAt: Date; mac: Buffer }
+
+/** The expiry of a link that works until it is revoked. */
+export const neverExpires = new Date('2200-01-01T00:00:00Z')
 
 const seconds = (date: Date) => Math.floor(date.getTime() / 1000)
 

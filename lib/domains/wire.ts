@@ -43,6 +43,7 @@ import {
 import { bringThankYouJobForward, emailNotesToGuests } from '#domains/notes/emails/commands'
 import { notesRequestMails, sendRequestedNotes } from '#domains/notes/emails/email-requests'
 import { notesMails } from '#domains/notes/emails/mail'
+import { addedSubscriberMails } from '#domains/notes/emails/mail-added-subscribers'
 import { thanksMails } from '#domains/notes/emails/mail-thanks'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { rerenderAllStoredMarkdown } from '#domains/notes/rerender-markdown'
@@ -87,6 +88,7 @@ export const mailTemplates: MailTemplates = {
   ...seatConfirmationTemplates(buildCarryOverMailBlocks),
   ...notesMails,
   ...thanksMails,
+  ...addedSubscriberMails,
   ...notesRequestMails,
 }
 

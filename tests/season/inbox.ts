@@ -54,7 +54,7 @@ export async function collectMail(world: World): Promise<[Person, Mail][]> {
            coalesce(g."eventId", q."eventId") AS "messageEvent", q."afterNo" IS TRUE AS "afterNo",
            (SELECT "eventId" FROM "RsvpRequest" WHERE "id"::text = m."payload"->>'requestId') AS "requestEvent"
       FROM sent s JOIN "OutgoingMail" m ON m."id" = s."id"::uuid
-      LEFT JOIN "NotesRequest" q ON m."kind" = 'notes-sent' AND q."id"::text = m."payload"->>'requestId'
+      LEFT JOIN "NotesRequest" q ON m."kind" IN ('notes-sent', 'notes-to-subscriber') AND q."id"::text = m."payload"->>'requestId'
       LEFT JOIN "GuestMessage" g ON g."id"::text = m."payload"->>'messageId' ORDER BY s."createdAt"`
   return rows.flatMap(({ payload, messageEvent, afterNo, attachments, ...row }): [Person, Mail][] => {
     const person = world.people.find(({ name }) => row.to.startsWith(name.toLowerCase()))

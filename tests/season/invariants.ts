@@ -211,7 +211,7 @@ export function checkSecrets(world: World, person: Person, events: StoredEvent[]
   }
 }
 
-const aboutNotes = ['notes-drafted', 'event-thanks', 'notes-sent']
+const aboutNotes = ['notes-drafted', 'event-thanks', 'notes-sent', 'notes-to-subscriber']
 
 function checkMail(world: World, person: Person, mail: Mail): void {
   const events = world.events.filter(({ id }) => mail.eventIds.includes(id))

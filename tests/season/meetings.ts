@@ -27,6 +27,8 @@ export type Meeting = {
   /** The planted words in the notes that someone saved, and in those that are published. */
   saved: Set<string>
   published: Set<string>
+  /** The planted words in notes that were shared by link. */
+  shared: Set<string>
   /** Who has saved the notes. */
   editors: Set<string>
   /** The topics that the organizer has accepted for the event's emails. */
@@ -56,7 +58,7 @@ export function meetingOf(world: World, { id }: { id: string }): Meeting {
     ...{ opened: new Set(), onBoard: new Set(), active: new Set(), seatUsed: new Set(), checkedIn: new Map() },
     ...{ early: new Set(), rated: new Map(), saved: new Set(), published: new Set(), editors: new Set() },
     ...{ accepted: new Set(), declined: new Set(), promisedNotes: new Map(), showsName: new Map() },
-    ...{ withdrawn: new Set(), unmerged: new Set() },
+    ...{ withdrawn: new Set(), unmerged: new Set(), shared: new Set() },
   }
   world.meetings.set(id, meeting)
   return meeting

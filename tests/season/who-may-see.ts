@@ -66,6 +66,12 @@ const table: Record<string, Row> = {
     lasts: true,
     allows: ({ word, meeting }) => meeting.published.has(word.text),
   },
+  'The thank-you and the email to added subscribers quote shared notes': {
+    kinds: ['name', 'notes', ...boardTexts],
+    lasts: true,
+    allows: ({ word, meeting, source }) =>
+      meeting.shared.has(word.text) && ['the email event-thanks', 'the email notes-to-subscriber'].includes(source),
+  },
   'Editors see the notes that someone has saved, which stay as they were written': {
     kinds: ['name', 'notes', ...boardTexts],
     lasts: true,

@@ -3,7 +3,13 @@ import { strFromU8, unzipSync } from 'fflate'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { paths } from '#lib/paths'
 import { aReminderLink } from '#tests/site/support/reminder-link'
-import { anUpcomingDraft, aPastDraft, type SecretDraft, searchWord } from '#tests/site/support/secret-drafts'
+import {
+  aMeetingWithSharedNotes,
+  anUpcomingDraft,
+  aPastDraft,
+  type SecretDraft,
+  searchWord,
+} from '#tests/site/support/secret-drafts'
 import { siteUrl } from '#tests/site/support/shared-site'
 import { type Answer, answersFrom, readable, telling } from '#tests/site/support/telling'
 import { readFrames } from '#tests/support/network/sse'
@@ -21,7 +27,7 @@ import {
 } from '#tests/support/roles/world'
 
 // What only some people may see: how to join an event online and its door code, the email addresses of its guests, what its
-// board hides, and drafts. Every page, and everything that API, feeds, calendars and search answer, is read as each role, and
+// board hides, drafts, and shared notes. Every page, and everything that API, feeds, calendars and search answer, is read as each role, and
 // searched for all of them.
 
 const room = 'secret-room-4711'
@@ -318,6 +324,84 @@ test('shows the notes and people of a private meeting that is over only to those
     for (const cookie of [world.cookies.visitor, world.cookies.member, late]) expect(await toldTo(cookie)).toEqual([])
     expect(await toldTo(author)).toEqual(expect.arrayContaining([paths.board(event.slug), api, 'stream']))
   }
+})
+
+describe('notes that are shared by link', () => {
+  let shared: SecretDraft
+  let addresses: Set<string>
+  let link: string
+
+  const secret = /quokkashared|[?&]key=[\da-f]{8}-/
+
+  beforeAll(async () => {
+    shared = await aMeetingWithSharedNotes(site, world)
+    const next = await meeting(site, { startsAt: hours(2), endsAt: hours(3) })
+    await insert(site, 'EventModerator', { eventId: next.id, personId: world.moderatorId })
+    await settled(site)
+
+    const [editor] = await answersFrom(site, world, 'organizer', [paths.organizeNotes(shared.id)])
+    link = /\/notes\/[\w-]+\?key=[\w.-]+/.exec(editor?.text ?? '')?.[0] ?? 'missing'
+
+    const worlds = [{ event: next }, { event: shared, noted: shared, past: shared }]
+    const { rows } = await site.client.query('SELECT id, slug FROM "NotesTopic" WHERE "eventId" = $1', [shared.id])
+    addresses = new Set([
+      ...worlds.flatMap((change) => Object.keys(readable({ ...world, ...change }))),
+      ...[searchWord, `kind:topic+${searchWord}`].flatMap((query) => [`/search?q=${query}`, `/api/search?q=${query}`]),
+      ...[`/api/boards/${next.id}/similar?q=${searchWord}`, `/api/topics/${rows[0].id}`],
+    ])
+    for (const mailbox of ['/local/mail', '/api/local/mail']) addresses.delete(mailbox)
+  })
+
+  afterAll(() => site.client.query('DELETE FROM "Event" WHERE id = $1', [shared.id]))
+
+  // The moderator runs the next event here, not this one.
+  test.each(roles.filter((role) => role !== 'organizer'))(
+    'are in no page, feed or API answer for: %s',
+    async (role) => {
+      await site.client.query('DELETE FROM "RateLimit"')
+
+      const sent = await answersFrom(site, world, role, addresses)
+      expect(sent.filter(({ outcome }) => outcome === '500').map(({ address }) => address)).toEqual([])
+      expect(telling(sent, secret)).toEqual([])
+    },
+  )
+
+  test('open with their key, on a page that is not indexed, cached or previewed, and sends no referrer', async () => {
+    const page = await fetch(site.base + link)
+    const html = await page.text()
+
+    for (const word of shared.words.values()) expect(html).toContain(word)
+    expect(html.match(/<(?:meta|link|title)\b[^>]*>[^<]*/g)?.join()).not.toMatch(/quokka|key=|canonical/)
+    expect(html).toContain('<meta name="robots" content="noindex"')
+    expect(Object.fromEntries(page.headers)).toMatchObject({
+      'cache-control': expect.stringContaining('no-store'),
+      'referrer-policy': 'no-referrer',
+      'x-robots-tag': 'noindex',
+    })
+  })
+
+  test('give a wrong key what no key gets, and the right one nothing at other addresses', async () => {
+    const { pathname, search } = new URL(link, site.base)
+    const { rows } = await site.client.query('SELECT slug FROM "NotesTopic" WHERE "eventId" = $1', [shared.id])
+    const elsewhere = [paths.topic(shared.slug, rows[0].slug), paths.notesPicture(shared.slug), `/api${pathname}`]
+
+    const tried = [pathname, `${link.slice(0, -9)}AAAAAAAAA`, ...elsewhere.map((address) => address + search)]
+    const sent = await answersFrom(site, world, 'visitor', tried)
+
+    expect(sent.map(({ outcome }) => outcome)).toEqual(['404', '404', '404', '404', 'no-such-notes'])
+    expect(telling(sent, /quokkashared/)).toEqual([])
+  })
+
+  test('are a draft in the private part of an export, without their key', async () => {
+    const answer = await fetch(`${site.base}/api/organize/export`, { headers: { cookie: world.cookies.organizer } })
+    const files = Object.entries(unzipSync(new Uint8Array(await answer.arrayBuffer())))
+    const all = files.map(([address, bytes]) => ({ address, outcome: '200', text: strFromU8(bytes) }))
+
+    const told = telling(all, /quokkashared/)
+    expect(told).not.toEqual([])
+    expect(told.filter((path) => !path.startsWith('private/'))).toEqual([])
+    expect(telling(all, /sharedAt|[?&]key=/)).toEqual([])
+  })
 })
 
 describe('a draft, with its board and its published notes', () => {

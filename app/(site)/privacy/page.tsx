@@ -169,8 +169,10 @@ export default async function PrivacyPage(): Promise<ReactNode> {
   )
 }
 
-const actionOwnerText = () =>
-  t('Published notes can name the owner of an action, even if the board’s notes are private.')
+const eventNotesText = () =>
+  t(
+    'Organizers can also share notes by link, without publishing them. Shared or published notes can name the owner of an action, even if the board’s notes are private.',
+  )
 
 function WhatAnyoneSees(): ReactNode {
   return (
@@ -178,7 +180,7 @@ function WhatAnyoneSees(): ReactNode {
       {t(
         'Anyone can see our events, how many people are going, the names of those who chose to show theirs, the topics on each board without their authors, and the published notes. A board’s own notes are public too, unless the board says that only people who take part can read them. People on the same board can see your name there. If an event has private notes or the Chatham House Rule, only people who took part can see your name once it’s over. Under that rule, no one sees what you proposed, wrote, or voted for. Members can find you in the search only if you turn that on.',
       )}{' '}
-      {actionOwnerText()}
+      {eventNotesText()}
     </p>
   )
 }
@@ -195,7 +197,7 @@ function WhatMembersSee(): ReactNode {
         {t(
           'Members can see our events, how many people are going, the names of those who chose to show theirs, the topics on each board without their authors, and the published notes. They can read a board’s own notes too, unless the board says that only people who take part can read them. People on the same board can see your name there. If an event has private notes or the Chatham House Rule, only people who took part can see your name once it’s over. Under that rule, no one sees what you proposed, wrote, or voted for. Members can find you in the search only if you turn that on.',
         )}{' '}
-        {actionOwnerText()}
+        {eventNotesText()}
       </p>
     </>
   )

@@ -30,7 +30,7 @@ function reminderTextsOf(needsSeatLimit: boolean): Record<OptionalMail, { title:
     hour: { title: t('An hour before'), text: t('Has the button to join online, or the ticket for the door.') },
     thanks: {
       title: t('After the event'),
-      text: t('Thanks guests when you publish the notes, and asks for a rating.'),
+      text: t('Thanks guests when you share or publish the notes, and asks for a rating.'),
     },
   }
 }

@@ -97,6 +97,8 @@ export type MailPayloads = {
   'event-thanks': { rsvpId: string }
   'notes-request': { requestId: string }
   'notes-sent': { requestId: string }
+  /** To a subscriber whom an organizer added in the notes' editor. */
+  'notes-to-subscriber': { requestId: string }
   /**
    * An organizer's message. The recipient is a guest (`rsvpId`), a subscriber (`subscriptionId`), someone chosen by a
    * tag (`tagged`), an invited person (`unanswered`), the author (`test`), or otherwise a guest of the last event.

@@ -62,6 +62,7 @@ const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'event-thanks': [],
   'notes-request': ['requested', 'address-specific'],
   'notes-sent': [],
+  'notes-to-subscriber': [],
   'guest-message': [],
   'event-announced': ['discarded-after-local-mode'],
   'moderator-chosen': [],

@@ -23,19 +23,24 @@ import { ok, type Result, signInFirst } from '#lib/result'
 import { storedSlug } from '#lib/text/slugs'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-edit-permission.ts'
+import { notesUrlOf, opensSharedNotes } from './queries-shared-link.ts'
 import { socialMediaRecapOf } from './rules-social-media-recap.ts'
 import * as store from './store.ts'
 import { readBoardOffers } from './store-taken-items.ts'
 import { filterPhrasesQuotedInNotes, type NotesForEditor, type NotesView, topicTitlesOf } from './view.ts'
 
-/** The notes of an event; null if there are none that the actor may read. */
-export async function getNotes(actor: Actor, slug: string): Promise<NotesView | null> {
+/**
+ * The notes of an event; null if there are none that the actor may read.
+ * @param key - from the link to shared notes
+ */
+export async function getNotes(actor: Actor, slug: string, key = ''): Promise<NotesView | null> {
   if (!storedSlug.safeParse(slug).success) return null
   const meeting = await store.readEventWithNotes(db(), { slug })
   if (!meeting?.notes) return null
   const { event, notes } = meeting
   const mayRead = mayReadNotes(actor, { status: notes.status, event: { ...meeting, status: event.status } })
-  if (!mayRead && !(await checkMayEditNotes(db(), actor, meeting)).ok) return null
+  const needsLink = !mayRead && !(await checkMayEditNotes(db(), actor, meeting)).ok
+  if (needsLink && !opensSharedNotes(key, meeting)) return null
 
   const [covers, came] = await Promise.all([
     listCovers(db(), [event.id]),
@@ -49,11 +54,13 @@ export async function getNotes(actor: Actor, slug: string): Promise<NotesView | 
     covered,
     extras: { ...notes.extras, came },
     status: notes.status,
+    visibility: notes.visibility,
+    needsLink,
     tree: notes.tree,
     publishedAt: notes.publishedAt?.toISOString() ?? null,
     hadClosingRound: meeting.board === 'closed',
     boardHasTopics: meeting.boardHasTopics,
-    mayEdit: notes.status === 'draft' || mayEditNotes(actor, meeting),
+    mayEdit: notes.visibility === 'draft' || mayEditNotes(actor, meeting),
   }
 }
 
@@ -101,10 +108,12 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
       markdown: notes.markdown,
       tree: notes.tree,
       status: notes.status,
+      visibility: notes.visibility,
       revision: notes.revision,
       updatedAt: notes.updatedAt.toISOString(),
       extras: notes.extras,
     },
+    sharedUrl: notes?.visibility === 'shared' && mayPublishNotes(actor) ? notesUrlOf(event, notes) : null,
     mayPublish: mayPublishNotes(actor),
     hiddenWords,
     missing: notes && onBoard ? await readBoardOffers(db(), event.id, notes.markdown, onBoard) : [],

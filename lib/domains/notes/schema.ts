@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { isId } from '#lib/ids'
 import { storedPictureUrl } from '#lib/markdown/links'
-import { clearable, optional, prose, revisionNumber, webAddress } from '#lib/text/schemas'
+import { clearable, optional, optionalBoolean, prose, revisionNumber, webAddress } from '#lib/text/schemas'
 import { maxPhotoAltLength } from '#lib/text/text-length'
 import { t, tField, tLater } from '#lib/translation/t'
 
@@ -42,11 +42,11 @@ export const notesBody = z.object({
 /** The board's items that were added in the editor, with spaces between them. The text may no longer have them. */
 export const addedIds = optional(z.string().transform((ids) => ids.split(' ').filter(isId)))
 
-export const notesForm = notesBody.extend({ addedIds })
+export const notesForm = notesBody.extend({ addedIds, addsSubscribers: optionalBoolean })
 export type NotesInput = z.output<typeof notesForm>
 
 /** Which button submitted the notes editor's form. */
-export const notesIntent = z.enum(['draft', 'save', 'publish', 'unpublish']).catch('draft')
+export const notesIntent = z.enum(['draft', 'save', 'share', 'publish', 'unpublish']).catch('draft')
 
 export const notesActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('begin') }),

@@ -7,7 +7,13 @@ import type { Tx } from '#lib/db/client'
 import type { NotesRequest, Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
 import type { Rendered } from '#lib/markdown/render'
-import { filterPhrasesQuotedInNotes, type NotesEvent, type NotesExtras, type NotesStatus } from './view.ts'
+import {
+  filterPhrasesQuotedInNotes,
+  type NotesEvent,
+  type NotesExtras,
+  type NotesStatus,
+  type NotesVisibility,
+} from './view.ts'
 
 const eventColumns = {
   id: true,
@@ -38,20 +44,24 @@ export type EventWithNotes = {
     markdown: string
     tree: Root
     status: NotesStatus
+    visibility: NotesVisibility
     revision: number
     /** True while the notes are a generated draft that no one has saved. */
     fromBoard: boolean
     updatedAt: Date
     publishedAt: Date | null
+    sharedAt: Date | null
     emailsWaitUntil: Date | null
     extras: NotesExtras
   } | null
 }
 
+export type SavedNotes = NonNullable<EventWithNotes['notes']>
+
 function toNotes(row: NonNullable<EventRow['notes']>): EventWithNotes['notes'] {
   const { photos, recordingUrl, slidesUrl, came, tree, takenBack: _takenBack, takenIds: _takenIds, ...notes } = row
   const extras = { photos: photos as NotesExtras['photos'], recordingUrl, slidesUrl, came }
-  return { ...notes, tree: tree as unknown as Root, extras }
+  return { ...notes, visibility: notes.sharedAt ? 'shared' : notes.status, tree: tree as unknown as Root, extras }
 }
 
 function toEventWithNotes(row: EventRow): EventWithNotes {
@@ -277,22 +287,25 @@ export async function isUntouchedDraft(tx: Tx, eventId: string): Promise<boolean
 export type NotesChange = {
   text?: Rendered
   extras?: Partial<NotesExtras>
+  /** Setting it ends sharing. */
   status?: NotesStatus
   publishedAt?: Date | null
+  sharedAt?: Date
   emailsWaitUntil?: Date
   now: Date
 }
 
 /** Saves notes, unless they were changed since `revision`. Returns false if they were. */
 export async function updateNotes(tx: Tx, eventId: string, revision: number, change: NotesChange): Promise<boolean> {
-  const { text, extras, status, publishedAt, emailsWaitUntil, now } = change
+  const { text, extras, status, publishedAt, sharedAt, emailsWaitUntil, now } = change
   const werePublic = await areTopicsPublic(tx, eventId)
   const saved = await tx.notes.updateMany({
     where: { eventId, revision },
     data: {
       ...(text && content(text)),
       ...extras,
-      ...(status && { status }),
+      ...(status && { status, sharedAt: null }),
+      ...(sharedAt && { sharedAt }),
       ...(publishedAt !== undefined && { publishedAt }),
       ...(emailsWaitUntil && { emailsWaitUntil }),
       ...(status === 'draft' && { emailsWaitUntil: null }),
@@ -308,16 +321,24 @@ export async function updateNotes(tx: Tx, eventId: string, revision: number, cha
   return saved.count === 1
 }
 
-/** Unpublishes notes, whatever their revision. Returns false if they were not published. */
+/** Makes notes a private draft, whatever their revision. Returns false if they were neither published nor shared. */
 export async function markNotesUnpublished(tx: Tx, eventId: string, now: Date): Promise<boolean> {
   const data = {
     status: 'draft',
     publishedAt: null,
+    sharedAt: null,
     emailsWaitUntil: null,
     revision: { increment: 1 },
     updatedAt: now,
   } as const
-  return (await tx.notes.updateMany({ where: { eventId, status: 'published' }, data })).count === 1
+  const where: Prisma.NotesWhereInput = { eventId, OR: [{ status: 'published' }, { sharedAt: { not: null } }] }
+  return (await tx.notes.updateMany({ where, data })).count === 1
+}
+
+/** Stops sharing notes. Their revision stays, so that an open editor can still save. False if they weren't shared. */
+export async function markNotesUnshared(tx: Tx, eventId: string): Promise<boolean> {
+  const where = { eventId, sharedAt: { not: null } }
+  return (await tx.notes.updateMany({ where, data: { sharedAt: null, emailsWaitUntil: null } })).count === 1
 }
 
 export async function wereNotesEmailedBefore(

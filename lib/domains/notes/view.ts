@@ -12,6 +12,9 @@ export { excerptOf } from '#lib/markdown/excerpt'
 
 export type NotesStatus = 'draft' | 'published'
 
+/** Who reads notes: their editors, also anyone with their link, or everyone. Shared notes have the status `draft`. */
+export type NotesVisibility = 'draft' | 'shared' | 'published'
+
 /** The event fields that the notes page shows. Times are ISO strings in UTC. */
 export type NotesEvent = Pick<
   EventView,
@@ -41,6 +44,9 @@ export type NotesView = {
   covered: EventWithCover
   extras: NotesExtras
   status: NotesStatus
+  visibility: NotesVisibility
+  /** True for a reader who may see the notes only because they have the shared link. */
+  needsLink: boolean
   tree: Root
   publishedAt: string | null
   /** True once the event's board is closed. */
@@ -57,6 +63,7 @@ export type NotesForEditor = {
     markdown: string
     tree: Root
     status: NotesStatus
+    visibility: NotesVisibility
     revision: number
     updatedAt: string
     extras: NotesExtras
@@ -65,6 +72,8 @@ export type NotesForEditor = {
   came: number | null
   /** A recap to post on social media. Null unless the notes are public. */
   recap: string | null
+  /** The link to shared notes. Null unless the viewer may publish. */
+  sharedUrl: string | null
   mayPublish: boolean
   /** Texts that were hidden or taken back on the board, but are still in the notes. Editors are asked to remove them. */
   hiddenWords: string[]

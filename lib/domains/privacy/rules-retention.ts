@@ -173,9 +173,9 @@ export const retentionRules: readonly RetentionRule[] = [
   },
   {
     what: tLater(
-      'A request for an event’s notes that you confirmed, or a subscriber’s “Can’t make it”, counted from the end of the event at the earliest: your email address, which event, and when we sent the notes',
+      'A request for an event’s notes that you confirmed, a subscriber’s “Can’t make it”, or an organizer’s choice to email a subscriber the notes, counted from the end of the event at the earliest: your email address, which event, and when we sent the notes',
     ),
-    why: tLater('so we can email you the notes once they’re published'),
+    why: tLater('so we can email you the notes, and only once'),
     seconds: notesRequestWaitDays * daySeconds,
     table: 'NotesRequest',
     since: 'greatest("confirmedAt", (SELECT e."endsAt" FROM "Event" e WHERE e."id" = "NotesRequest"."eventId"))',

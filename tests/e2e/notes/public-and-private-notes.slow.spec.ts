@@ -46,7 +46,7 @@ test('what an organizer edits out stays off the public board, and an action come
     await moderate({ type: 'set-phase', phase: 'closed' })
   })
 
-  await test.step('the editor points out the name, and publishing hides the board’s notes', async () => {
+  await test.step('the editor points out the name, and offers to hide the board’s notes', async () => {
     await page.request.post(`/api/organize/events/${id}/notes`, { data: { action: 'begin' } })
     await page.goto(`/organize/events/${id}/notes`)
     await expect(page.getByLabel('Only people who took part')).toBeChecked()
@@ -61,6 +61,27 @@ test('what an organizer edits out stays off the public board, and an action come
     await page.getByLabel('Notes', { exact: true }).fill(draft.replace('Ben', 'Someone'))
     await expect(privateDetails).toBeHidden()
     await expect(page.getByText('Look for Ben.')).toBeHidden()
+  })
+
+  await test.step('sharing gives a link, and stopping ends it without losing what was typed', async () => {
+    await page.getByRole('button', { name: 'Save and share by link' }).click()
+    const link = await page.getByRole('textbox', { name: 'Link to these notes' }).inputValue()
+    await outsider.goto(link)
+    await expect(outsider.getByText('These notes are shared by link, and aren’t listed on the site.')).toBeVisible()
+    await expect(outsider.getByRole('article')).toContainText('Someone broke the clock')
+    await expect(outsider.getByRole('link', { name: 'Edit notes' })).toHaveCount(0)
+    expect(await (await outsider.request.get(board)).text()).not.toContain('broke the clock')
+
+    await page.getByLabel('Slides').fill('https://example.org/slides')
+    await page.getByRole('button', { name: 'Stop sharing' }).click()
+    await expect(page.getByRole('alertdialog')).toContainText('no one who got this link is emailed the new one')
+    await page.getByRole('alertdialog').getByRole('button', { name: 'Stop sharing' }).click()
+    await expect(page.getByText('The link no longer works.')).toBeVisible()
+    await expect(page.getByLabel('Slides')).toHaveValue('https://example.org/slides')
+    expect((await outsider.request.get(link)).status()).toBe(404)
+  })
+
+  await test.step('publishing shows the edited notes to everyone, but not the board’s', async () => {
     await page.getByRole('button', { name: 'Save and publish' }).click()
     await expect(page.getByText('Published. Everyone can read them now.')).toBeVisible()
     for (const address of [board, `/notes/${slug}`, `/api/boards/${id}`, `/api/boards/${id}/export?format=md`])

@@ -152,7 +152,9 @@ it('emails imported notes to those who wait for them when an organizer saves the
   expect(await getToDos(olga)).toMatchObject([{ kind: 'send-notes', eventId, count: 1 }])
   expect(await getThankYouRecipientCount(olga, eventId)).toEqual({
     guests: 1,
-    asked: 1,
+    others: 1,
+    added: 0,
+    offer: null,
     isQueued: false,
     waitsUntil: null,
   })
@@ -165,7 +167,9 @@ it('emails imported notes to those who wait for them when an organizer saves the
   }
   expect(await getThankYouRecipientCount(olga, eventId)).toEqual({
     guests: 0,
-    asked: 0,
+    others: 0,
+    added: 0,
+    offer: null,
     isQueued: false,
     waitsUntil: null,
   })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { countUnthankedGuests } from '#domains/events/feedback/store'
+import { readNotesEmailBacklog } from '#domains/events/feedback/store-recipients'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { publishNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
@@ -104,7 +104,7 @@ it('emails no one else for a request, such as guests who were added after the pu
   await runDueJobs()
   const { id: personId } = await aMember('Ana')
   await db().rsvp.create({ data: { id: newId(), eventId: event.id, personId, status: 'going', queuedAt: new Date() } })
-  expect(await countUnthankedGuests(event.id)).toBe(1)
+  expect(await readNotesEmailBacklog(event.id)).toMatchObject({ guests: 1 })
   valued(await confirmNotesRequest(await event.ask(gus)))
   await runDueJobs()
   expect(await sent()).toEqual([`notes-sent ${gus}`])

@@ -3,7 +3,14 @@ import { expect, it } from 'vitest'
 import { getEvent } from '#domains/events/pages/queries'
 import { getPicture } from '#domains/events/pictures/queries'
 import { autosaveText, uploadPicture } from '#domains/notes/editing/autosave-and-history'
-import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import {
+  publishNotes,
+  saveNotes,
+  shareNotes,
+  startNotes,
+  stopSharingNotes,
+  unpublishNotes,
+} from '#domains/notes/editing/commands'
 import type { TextRef } from '#domains/notes/editing/rules'
 import { textRefOfLibraryPage } from '#domains/notes/editing/view-library-page-ref'
 import { getNotes, getNotesForEditor } from '#domains/notes/queries'
@@ -47,6 +54,25 @@ it('shows a picture in a draft to its note-taker, but not to those of other even
   expect([await isSeenBy(nora), await isSeenBy(other), await isSeenBy(visitor)]).toEqual([true, false, false])
   await db().event.update({ where: { id: eventId }, data: { status: 'draft' } })
   expect(await isSeenBy(nora)).toBe(false)
+})
+
+it('shows the pictures of shared notes to anyone who has their address, without making them public', async () => {
+  const { eventId, ref, organizer } = await someNotes()
+  const [inText, photo, cut] = [
+    await anUpload(organizer, ref),
+    await anUpload(organizer, ref),
+    await anUpload(organizer, ref),
+  ]
+  const seen = () => Promise.all([inText, photo, cut].map(({ isSeenBy }) => isSeenBy(visitor)))
+  valued(await saveNotes(organizer, eventId, { markdown: cut.markdown, revision: 0 }))
+
+  const photos = [{ url: photo.url, alt: '' }]
+  valued(await shareNotes(organizer, eventId, { markdown: inText.markdown, photos, revision: 1 }))
+  expect(await seen()).toEqual([true, true, false])
+  expect(await getPicture(visitor, pictureIdOf(photo.url), 'large')).toMatchObject({ isPublic: false })
+
+  valued(await stopSharingNotes(organizer, eventId))
+  expect(await seen()).toEqual([false, false, false])
 })
 
 it.each(['text', 'photos'])(

@@ -182,7 +182,9 @@ it('thanks people who came without a seat', async () => {
   await waited(['Cy'], {})
   expect(await getThankYouRecipientCount(olga, event.id)).toEqual({
     guests: 2,
-    asked: 0,
+    others: 0,
+    added: 0,
+    offer: null,
     isQueued: false,
     waitsUntil: null,
   })

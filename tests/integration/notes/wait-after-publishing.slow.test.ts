@@ -54,7 +54,7 @@ it('sends no email for ten minutes, which saving and closing the board don’t c
   await write(publishNotesInEditor, 'Clocks drift, says Zora')
   await ask()
   const pending = await getThankYouRecipientCount(olga, id)
-  expect(pending).toMatchObject({ guests: 1, asked: 1, waitsUntil: expect.any(Date) })
+  expect(pending).toMatchObject({ guests: 1, others: 1, waitsUntil: expect.any(Date) })
   expect(await readersAfter(6)).toEqual([])
 
   await write(saveNotes)

@@ -49,7 +49,9 @@ import {
   saveNotes,
   saveNotesDraft,
   sendNotesEmailsNow,
+  shareNotes,
   startNotes,
+  stopSharingNotes,
   unpublishNotes,
 } from '#domains/notes/editing/commands'
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
@@ -516,6 +518,20 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id, text } = await pastNotes()
     const run = (actor: Actor) => publishNotesInEditor(actor, id, text)
     return { run, act: 'notes-published', subjectId: id, again: 'edited-meanwhile' }
+  },
+  shareNotes: async () => {
+    const { id, text } = await pastNotes()
+    return {
+      run: (actor) => shareNotes(actor, id, text),
+      act: 'notes-shared',
+      subjectId: id,
+      again: 'edited-meanwhile',
+    }
+  },
+  stopSharingNotes: async () => {
+    const { id } = await pastNotes()
+    await db().notes.updateMany({ data: { fromBoard: false, sharedAt: new Date() } })
+    return { run: (actor) => stopSharingNotes(actor, id), act: 'notes-unshared', subjectId: id, again: 'ok' }
   },
   sendNotesEmailsNow: async () => {
     const { id } = await pastNotes('published')

@@ -42,10 +42,14 @@ function recordPromises(world: World, event: StoredEvent, delivered: Evidence['d
 
 function* notes(world: World, event: StoredEvent, person: Person): Iterable<Breach> {
   const about = person.inbox.filter(({ eventIds }) => eventIds.includes(event.id))
-  const withNotes = about.filter(({ kind }: Mail) => kind === 'notes-sent' || kind === 'event-thanks')
+  const withNotes = about.filter(({ kind }: Mail) =>
+    ['notes-sent', 'notes-to-subscriber', 'event-thanks'].includes(kind),
+  )
   const detail = `${person.name}, ${labelOf(event)}`
 
-  if (withNotes.slice(1).some(({ kind }) => kind === 'notes-sent'))
+  // Only a thank-you may follow, and only requested notes.
+  const [first, ...later] = withNotes.map(({ kind }) => kind)
+  if (later.some((kind) => kind !== 'event-thanks' || first === 'notes-to-subscriber'))
     yield new Breach('Saying no: an address gets the notes once', detail)
 
   const promisedAt = meetingOf(world, event).promisedNotes.get(person.name)

@@ -33,9 +33,20 @@ export async function aPastDraft(site: Site, world: World): Promise<SecretDraft>
     type: 'set-phase',
     phase: 'closed',
   })
-  await publishNotes(drafting, draft.id)
+  await writeNotes(drafting, draft.id, 'publish')
 
   return draft
+}
+
+/** The last meeting, which is public. Only its notes have secret words, and they are shared by link. */
+export async function aMeetingWithSharedNotes(site: Site, world: World): Promise<SecretDraft> {
+  const drafting: Drafting = { site, world, name: 'shared', words: new Map() }
+  const { id, slug, title } = await meeting(site, timesInUtc(hours(-1.1), 3_600_000))
+  await postAsOrganizer(drafting, `/api/organize/events/${id}/notes`, { action: 'begin' })
+  await writeNotes(drafting, id, 'save')
+  await site.client.query('UPDATE "Notes" SET "sharedAt" = now() WHERE "eventId" = $1', [id])
+
+  return { id, slug, title, words: drafting.words }
 }
 
 function wordFor({ name, words }: Drafting, field: string): string {
@@ -96,7 +107,7 @@ async function fillBoard(drafting: Drafting, eventId: string): Promise<void> {
     await send('commands', { type: 'add-line', topicId, kind, text: textFor(drafting, kind) })
 }
 
-async function publishNotes(drafting: Drafting, eventId: string): Promise<void> {
+async function writeNotes(drafting: Drafting, eventId: string, action: 'save' | 'publish'): Promise<void> {
   const { site, world } = drafting
   // A job drafts the notes from the closed board.
   await settled(site)
@@ -109,7 +120,7 @@ async function publishNotes(drafting: Drafting, eventId: string): Promise<void> 
     `- [ ] ${textFor(drafting, 'actionItem')}`,
   ].join('\n\n')
   const links = { recordingUrl: urlFor(drafting, 'recordingUrl'), slidesUrl: urlFor(drafting, 'slidesUrl') }
-  const notes = { action: 'publish', revision: rows[0].revision, markdown, ...links }
+  const notes = { action, revision: rows[0].revision, markdown, ...links }
   await postAsOrganizer(drafting, `/api/organize/events/${eventId}/notes`, notes)
 }
 

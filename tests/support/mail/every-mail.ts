@@ -101,6 +101,14 @@ async function subscription({ site }: Scene): Promise<{ to: string; subscription
   return { to: emailOf(subscriptionId), subscriptionId }
 }
 
+async function addedSubscriber(scene: Scene): Promise<Due<'notes-to-subscriber'>[]> {
+  const [requestId, now] = [randomUUID(), new Date()]
+  const { to } = await subscription(scene)
+  const added = { byOrganizer: true, confirmedAt: now, sentAt: now }
+  await insert(scene.site, 'NotesRequest', { id: requestId, eventId: scene.world.noted.id, email: to, ...added })
+  return [{ to, payload: { requestId } }]
+}
+
 async function message(scene: Scene): Promise<Due<'guest-message'>[]> {
   const { site, world } = scene
   const [messageId, now] = [randomUUID(), new Date()]
@@ -237,6 +245,7 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
   },
   'notes-request': notesRequest,
   'notes-sent': notesRequest,
+  'notes-to-subscriber': addedSubscriber,
   'guest-message': message,
   'event-announced': async (scene) => {
     const { to, subscriptionId } = await subscription(scene)

@@ -5,7 +5,7 @@ import { NotesWorkspace } from '#components/notes/notes-editor.tsx'
 
 it('shows a note-taker their unsaved text after an organizer has published the notes', () => {
   const shown = (resumed: { markdown: string } | null) => {
-    const props = { loaded: { notes: { status: 'published' }, mayPublish: false }, history: { resumed } }
+    const props = { loaded: { notes: { visibility: 'published' }, mayPublish: false }, history: { resumed } }
     return renderToStaticMarkup(
       createElement(NotesWorkspace, props as unknown as ComponentProps<typeof NotesWorkspace>),
     )
@@ -17,7 +17,7 @@ it('shows a note-taker their unsaved text after an organizer has published the n
 describe('while the board is open', () => {
   const notYet = 'The board is still open. Close it to get a draft of the notes.'
   const extras = { photos: [], recordingUrl: null, slidesUrl: null, came: null }
-  const draft = { status: 'draft', markdown: '', revision: 2, extras }
+  const draft = { visibility: 'draft', markdown: '', revision: 2, extras }
 
   function shown(change: object, isOver = true): string {
     const event = { id: 'may', slug: 'may' }

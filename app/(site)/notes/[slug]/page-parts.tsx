@@ -12,6 +12,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { type DetailRow, LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
+import { Notice } from '#components/ui/notice.tsx'
 import { ShareButton } from '#components/ui/share-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatShortPlace, isPast, notesReplaceEventPage } from '#domains/events/view'
@@ -25,6 +26,24 @@ import type { NotesPageData } from './load-notes-page.ts'
 // The parts of a meeting's page around its notes, from top to bottom.
 
 type PageProp = { page: NotesPageData }
+
+/** Says so unless everyone can read the notes. */
+export function WhoCanRead({ page: { notes } }: PageProp): ReactNode {
+  if (notes.visibility === 'published') return null
+
+  if (notes.visibility === 'shared')
+    return (
+      <Notice silent className="my-4">
+        {t('These notes are shared by link, and aren’t listed on the site.')}
+      </Notice>
+    )
+
+  return (
+    <Notice tone="warning" title={t('This is a draft.')} className="my-4">
+      {t('Only organizers and this event’s moderators and note-takers can see it.')}
+    </Notice>
+  )
+}
 
 export function Head({ page }: PageProp): ReactNode {
   const { event, notes } = page
@@ -94,7 +113,9 @@ export function Aside({ page: { notes, tree } }: PageProp): ReactNode {
 
 /** What few readers need: the invitation's text, the time, the rule, talks, links, the board, and who did what. */
 export function Details({ page }: PageProp): ReactNode {
-  const { actor, event, roles, privacy, summary } = page
+  const { actor, event, notes, roles, privacy, summary } = page
+  // The buttons return to this page without the key of a shared link.
+  const hasRoleButtons = actor.kind === 'member' && !notes.needsLink
   const rows = [
     { label: t('When'), value: <EventDateTime event={event} past /> },
     ...privacySummaryRowsOf(privacy),
@@ -113,7 +134,7 @@ export function Details({ page }: PageProp): ReactNode {
           <RoleList
             event={event}
             roles={roles}
-            actions={actor.kind === 'member' ? { claim, giveBack, showName } : null}
+            actions={hasRoleButtons ? { claim, giveBack, showName } : null}
             over={isPast(event, new Date()) || event.status === 'cancelled'}
             showsAvatars={!privacy.chathamHouse}
           />

@@ -11,7 +11,6 @@ import { NeighborMeetingLinks } from '#components/notes/neighbor-meetings.tsx'
 import { NotesPhotos } from '#components/notes/notes-photos.tsx'
 import { RenderedEventNotes } from '#components/notes/rendered-event-notes.tsx'
 import { BacklinkSection } from '#components/resources/backlinks.tsx'
-import { Notice } from '#components/ui/notice.tsx'
 import { getEvent } from '#domains/events/pages/queries'
 import { notesReplaceEventPage } from '#domains/events/view'
 import { getNotes } from '#domains/notes/queries'
@@ -19,29 +18,36 @@ import { currentSite } from '#domains/site/cached-settings'
 import { env } from '#lib/env'
 import { currentActor } from '#lib/http/current-request'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
+import { setHeader, setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 import { loadNotesPage } from './load-notes-page.ts'
-import { Aside, Details, Head } from './page-parts.tsx'
+import { Aside, Details, Head, WhoCanRead } from './page-parts.tsx'
 
 type Props = PageProps<'/notes/[slug]'>
 
-const getCachedNotes = cache(async (slug: string) => getNotes(await currentActor(), slug))
+const keyOf = ({ key }: Awaited<Props['searchParams']>) => (typeof key === 'string' ? key : '')
+
+const getCachedNotes = cache(async (slug: string, key: string) => getNotes(await currentActor(), slug, key))
 const getCachedEvent = cache(async (slug: string) => getEvent(await currentActor(), slug))
 
-export async function generateMetadata({ params }: Props): Promise<Metadata> {
+export async function generateMetadata({ params, searchParams }: Props): Promise<Metadata> {
   const { slug } = await params
-  const [notes, event] = await Promise.all([getCachedNotes(slug), getCachedEvent(slug)])
+  const [notes, event] = await Promise.all([getCachedNotes(slug, keyOf(await searchParams)), getCachedEvent(slug)])
   if (!notes || !event) return { title: t('Not found') }
 
-  const metadata = {
-    title: t('Notes: {title}', { title: escapeTitle(event.title) }),
-    alternates: { canonical: paths.notes(event.slug) },
-  }
-  if (notes.status === 'draft') return { ...metadata, robots: { index: false } }
+  const title = t('Notes: {title}', { title: escapeTitle(event.title) })
+  // No canonical address: some browsers would share it in place of the link with the key.
+  if (notes.status === 'draft') return { title, robots: { index: false } }
 
-  return { ...metadata, ...notesLinkPreviewOf(await currentSite(), event, notes) }
+  const alternates = { canonical: paths.notes(event.slug) }
+  return { title, alternates, ...notesLinkPreviewOf(await currentSite(), event, notes) }
+}
+
+function setSharedNotesHeaders(): void {
+  setTokenPagePrivacyHeaders()
+  setHeader('Referrer-Policy', 'no-referrer')
 }
 
 /** The page of a past meeting: its notes, and what its event's page had. */
@@ -50,8 +56,10 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
   const { slug } = await params
   const query = await searchParams
 
-  const [notes, event] = await Promise.all([getCachedNotes(slug), getCachedEvent(slug)])
+  const [notes, event] = await Promise.all([getCachedNotes(slug, keyOf(query)), getCachedEvent(slug)])
   if (!notes || !event) return notFoundPage(t('We can’t find those notes. They may not be published yet.'))
+
+  if (notes.visibility === 'shared') setSharedNotesHeaders()
 
   const path = paths.notes(event.slug)
   if (event.slug !== slug) redirect(withCurrentQueryString(path, query))
@@ -60,11 +68,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
 
   return (
     <Page tight>
-      {notes.status === 'draft' ? (
-        <Notice tone="warning" title={t('This is a draft.')} className="my-4">
-          {t('Only organizers and this event’s moderators and note-takers can see it.')}
-        </Notice>
-      ) : null}
+      <WhoCanRead page={page} />
       {notesReplaceEventPage(event, new Date()) ? (
         <EventJsonLd event={event} url={env().siteUrl + path} site={page.site} />
       ) : null}

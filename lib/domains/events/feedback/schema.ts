@@ -33,15 +33,31 @@ export type FeedbackLinkAction = z.output<typeof feedbackBody>
 /** In ms: notes that are published later than this after the event are not emailed to its guests. */
 export const thanksWindowMs = 30 * dayMs
 
-/** In ms: how long emails with the notes wait after publishing in the editor, so that a mistake can be corrected. */
+/** In ms: how long emails with the notes wait after publishing or sharing in the editor, so that a mistake can be corrected. */
 export const notesEmailWaitMs = 10 * minuteMs
 
+/** How many people are still to get an email with the notes. No one is counted twice. */
+export type RecipientCounts = {
+  /** They had a seat or came. */
+  guests: number
+  /** They asked for the notes, couldn't make it or stayed on the waitlist. They get only published notes. */
+  others: number
+  /** Subscribers whom an organizer has added. */
+  added: number
+}
+
 /**
- * How many people still wait for the email with the notes: `guests`, and others who `asked` for the notes, also by
- * saying no. `isQueued` is true if that email is already scheduled. `waitsUntil` is set for the first minutes after publishing
- * in the editor.
+ * The subscribers whom the editor's checkbox adds. `absent` ones couldn't make it or stayed on the waitlist. `counts` are all
+ * recipients once it is checked.
  */
-export type PendingThanks = { guests: number; asked: number; isQueued: boolean; waitsUntil: Date | null }
+export type SubscriberOffer = { unanswered: number; absent: number; counts: RecipientCounts }
+
+/** `isQueued` is true if the emails are already scheduled. `waitsUntil` is set while they wait for corrections. */
+export type PendingThanks = RecipientCounts & {
+  isQueued: boolean
+  waitsUntil: Date | null
+  offer: SubscriberOffer | null
+}
 
 export function feedbackTokenScope(guest: { eventId: string; email: string }): TokenScope {
   return { purpose: 'feedback', subject: `${guest.eventId} ${guest.email}`, generation: 0 }

@@ -2,10 +2,10 @@ import { attendanceCount, guestAttended, guestIsCounted, knownVisits } from '#do
 import { publishedEvents } from '#domains/events/rules-status'
 import { onWaitlistSql } from '#domains/events/store-guest-state-sql'
 import { stoppedEmailsSql } from '#domains/events/store-stopped-series'
-import { db, type Tx } from '#lib/db/client'
+import type { Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
 import { enqueueJob } from '#lib/jobs/queue'
-import { type PendingThanks, thanksWindowMs } from './schema.ts'
+import { thanksWindowMs } from './schema.ts'
 
 const thanksWindow = Prisma.sql`make_interval(secs => ${thanksWindowMs / 1000})`
 
@@ -33,29 +33,50 @@ const waitedInVain = Prisma.sql`(${onWaitlistSql('r')} AND NOT ${guestIsCounted}
   AND EXISTS (SELECT FROM "Subscription" s WHERE s."email" = p."email" AND s."endedAt" IS NULL)
   AND p."email" NOT IN ${stoppedEmailsSql(Prisma.sql`r."eventId"`)})`
 
-// SQL: whether person `p` is still due a thank-you for event `e`: by RSVP `r`, they had a seat, attended, or waited in vain.
-const isDueThanks = Prisma.sql`(r."status" = 'going' OR ${guestAttended} OR ${onWaitlistSql('r')} AND ${guestIsCounted} OR ${waitedInVain})
-  AND r."thankedAt" IS NULL AND p."removedAt" IS NULL AND p."wantsReminders"
-  AND event_is_published(e) AND e."overAt" > clock_timestamp() - ${thanksWindow}
-  AND NOT ${stoppedAndAbsentSql(Prisma.sql`r."eventId"`, Prisma.sql`p."email"`)}
-  AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`
+/** SQL: whether the guest of RSVP `r` had a seat or came. */
+export const hadSeatOrCame = Prisma.sql`(r."status" = 'going' OR ${guestAttended} OR ${onWaitlistSql('r')} AND ${guestIsCounted})`
 
-const unthanked = (eventId: string) => Prisma.sql`
+/** SQL: whether event `e` is published, and its organizers haven't turned thank-yous off. */
+export const sendsThanks = Prisma.sql`(event_is_published(e)
+  AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders")))`
+
+/** SQL: whether event `e` is recent enough for thank-yous. */
+export const isInThanksWindow = Prisma.sql`e."overAt" > clock_timestamp() - ${thanksWindow}`
+
+// SQL: whether person `p` is still due a thank-you for event `e`: by RSVP `r`, they had a seat, attended, or waited in vain.
+// Someone who got the notes as an added subscriber isn't, even if they are checked in afterwards.
+const isDueThanks = Prisma.sql`(${hadSeatOrCame} OR ${waitedInVain})
+  AND r."thankedAt" IS NULL AND p."removedAt" IS NULL AND p."wantsReminders" AND ${sendsThanks} AND ${isInThanksWindow}
+  AND NOT ${stoppedAndAbsentSql(Prisma.sql`r."eventId"`, Prisma.sql`p."email"`)}
+  AND NOT EXISTS (SELECT FROM "NotesRequest" added
+    WHERE added."eventId" = r."eventId" AND added."email" = p."email" AND added."byOrganizer" AND added."sentAt" IS NOT NULL)`
+
+/** SQL, to follow FROM: the RSVPs `r` and people `p` who are still due the thank-you of event `e`. */
+export const unthanked = (eventId: string): Prisma.Sql => Prisma.sql`
   "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
    WHERE r."eventId" = ${eventId}::uuid AND ${isDueThanks}`
 
-/** SQL: until when the emails with the notes of event `e` wait after publishing. Null if they don't, or no longer. */
-const waitsUntil = Prisma.sql`(SELECT n."emailsWaitUntil" FROM "Notes" n
+/** SQL: until when the emails with the notes of event `e` wait after publishing or sharing. Null if they don't, or no longer. */
+export const waitsUntil = Prisma.sql`(SELECT n."emailsWaitUntil" FROM "Notes" n
   WHERE n."eventId" = e."id" AND n."emailsWaitUntil" > clock_timestamp())`
 
-/** SQL: whether event `e` and its notes are published, and the wait after publishing is over. */
-export const notesMayBeEmailed = Prisma.sql`(event_is_published(e) AND ${waitsUntil} IS NULL
-  AND EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'))`
+/** SQL: whether the notes of event `e` are published. */
+export const notesArePublished = Prisma.sql`EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')`
 
-export async function mayEmailNotes(tx: Tx, eventId: string): Promise<boolean> {
-  const rows = await tx.$queryRaw<
-    unknown[]
-  >`SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND ${notesMayBeEmailed}`
+/** SQL: whether event `e` is published, its notes are published or shared, and the wait after that is over. */
+export const linkMayBeEmailed = Prisma.sql`(event_is_published(e) AND ${waitsUntil} IS NULL
+  AND EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND (n."status" = 'published' OR n."sharedAt" IS NOT NULL)))`
+
+/** SQL: the same, but only for published notes. Anyone can ask for notes or join the waitlist, so that doesn't get them shared ones. */
+export const notesMayBeEmailed = Prisma.sql`(${linkMayBeEmailed} AND ${notesArePublished})`
+
+export const mayEmailNotes = (tx: Tx, eventId: string): Promise<boolean> =>
+  holdsForEvent(tx, eventId, notesMayBeEmailed)
+
+export const mayEmailLink = (tx: Tx, eventId: string): Promise<boolean> => holdsForEvent(tx, eventId, linkMayBeEmailed)
+
+async function holdsForEvent(tx: Tx, eventId: string, condition: Prisma.Sql): Promise<boolean> {
+  const rows = await tx.$queryRaw<unknown[]>`SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND ${condition}`
   return rows.length > 0
 }
 
@@ -86,19 +107,14 @@ export async function markNextGuestsThanked(
   return tx.$queryRaw`
     WITH due AS (
       SELECT r."id", p."email" FROM ${unthanked(eventId)} AND e."overAt" <= clock_timestamp()
-         AND ${notesMayBeEmailed}
+         AND ${linkMayBeEmailed} AND (${notesArePublished} OR ${hadSeatOrCame})
        ORDER BY r."id" LIMIT ${limit} FOR NO KEY UPDATE OF r)
     UPDATE "Rsvp" r SET "thankedAt" = clock_timestamp() FROM due WHERE r."id" = due."id"
     RETURNING r."id" AS "rsvpId", due."email"`
 }
 
-export async function countUnthankedGuests(eventId: string): Promise<number> {
-  const rows = await db().$queryRaw<{ count: number }[]>`SELECT count(*)::int AS count FROM ${unthanked(eventId)}`
-  return rows[0]?.count ?? 0
-}
-
 /** SQL: whether request `q` is still due its email. An address gets an event's notes once, by a request or in a thank-you. */
-export const isDueRequestedNotes = Prisma.sql`q."confirmedAt" IS NOT NULL AND q."sentAt" IS NULL
+export const isDueRequestedNotes = Prisma.sql`q."confirmedAt" IS NOT NULL AND q."sentAt" IS NULL AND NOT q."byOrganizer"
   AND (NOT q."afterNo" OR EXISTS (SELECT FROM "Subscription" s WHERE s."email" = q."email" AND s."endedAt" IS NULL)
     AND NOT ${stoppedAndAbsentSql(Prisma.sql`q."eventId"`, Prisma.sql`q."email"`)})
   AND NOT EXISTS (SELECT FROM "NotesRequest" sent
@@ -132,14 +148,8 @@ export async function restartQueuedThankYouJob(tx: Tx, eventId: string): Promise
 /** After a rehearsal: cancels the scheduled thank-you, and lets those who got its notes on request get the real ones. */
 export async function resetNotesEmails(tx: Tx, eventId: string): Promise<void> {
   await tx.$executeRaw`SELECT FROM graphile_worker.remove_job(${thanksKeyPrefix + eventId})`
+  await tx.notesRequest.deleteMany({ where: { eventId, byOrganizer: true } })
   await tx.notesRequest.updateMany({ where: { eventId }, data: { sentAt: null } })
-}
-
-export async function readNotesEmailBacklog(eventId: string): Promise<PendingThanks | null> {
-  const [row] = await db().$queryRaw<Omit<PendingThanks, 'guests'>[]>`
-    SELECT ${waitingForNotes} AS "asked", ${notesAreQueued} AS "isQueued", ${waitsUntil} AS "waitsUntil"
-      FROM "Event" e WHERE e."id" = ${eventId}::uuid`
-  return row ? { ...row, guests: await countUnthankedGuests(eventId) } : null
 }
 
 /** How many people have requested notes and not yet received them, by event id. */

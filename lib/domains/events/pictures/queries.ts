@@ -20,14 +20,17 @@ export async function getVenuePhoto(event: { place: string | null }): Promise<Pi
   return event.place === null ? null : store.readVenuePhoto(event.place)
 }
 
-/** Loads a picture. One that isn't public is only for organizers and for those who edit notes that contain it. */
+/**
+ * Loads a picture. One that isn't public is only for organizers and for those who edit notes that contain it. While those notes
+ * are shared by link, its random id is enough. It doesn't become public, because caches would keep it after sharing stops.
+ */
 export async function getPicture(
   actor: Actor,
   id: string,
   size: PictureSize,
 ): Promise<{ bytes: Bytes; isPublic: boolean } | null> {
   const picture = isId(id) ? await readPicture(db(), id, size, actor.kind === 'member' ? actor.id : null) : null
-  return picture?.isPublic || picture?.isEdited || mayEditEvents(actor) ? picture : null
+  return picture?.isPublic || picture?.isShared || picture?.isEdited || mayEditEvents(actor) ? picture : null
 }
 
 /** A cache of generated covers. Drawing one takes about 15 ms, and its file is about 20 KB. */

@@ -1,5 +1,5 @@
 import type { PendingThanks } from '#domains/events/feedback/schema'
-import { readNotesEmailBacklog } from '#domains/events/feedback/store'
+import { readNotesEmailBacklog } from '#domains/events/feedback/store-recipients'
 import { eventEditRefusal, mayEditEvents } from '#domains/events/policy'
 import { noSuchEvent } from '#domains/events/rules'
 import {
@@ -70,7 +70,7 @@ export async function getRemindersByEventId(
   return event ? ok(await getReminders(actor, event)) : noSuchEvent()
 }
 
-/** How many people get the notes by email when they are next published or saved. Null for everyone but organizers. */
+/** How many people get the notes by email when they are next shared, published or saved. Null for everyone but organizers. */
 export async function getThankYouRecipientCount(actor: Actor, eventId: string): Promise<PendingThanks | null> {
   return mayEditEvents(actor) && isId(eventId) ? readNotesEmailBacklog(eventId) : null
 }

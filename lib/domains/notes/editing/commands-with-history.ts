@@ -6,15 +6,13 @@ import { createVersions, saveVersion } from '#domains/site/store-text-versions'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
 import type { Rendered } from '#lib/markdown/render'
 
-export type SavedNotes = NonNullable<store.EventWithNotes['notes']>
-
 export const versionOwnerOf = (notesId: string) => ({ notesId, entryId: null })
 
 /** Updates notes and stores the old and new text as versions. False if the notes have changed since `before`. */
 export async function updateNotesWithHistory(
   tx: Tx,
   eventId: string,
-  before: SavedNotes,
+  before: store.SavedNotes,
   change: store.NotesChange & { text: Rendered },
   authorId: string | null,
 ): Promise<boolean> {

@@ -1,4 +1,5 @@
 import { notesEmailWaitMs } from '#domains/events/feedback/schema'
+import { addSubscribers } from '#domains/events/feedback/store-added-subscribers'
 import { noSuchEvent } from '#domains/events/rules'
 import { lockEvent } from '#domains/events/store'
 import { saveBoardPrivacy } from '#domains/notes/board-privacy'
@@ -8,8 +9,8 @@ import { checkMayEditNotes } from '#domains/notes/queries-edit-permission'
 import type { NotesInput } from '#domains/notes/schema'
 import * as store from '#domains/notes/store'
 import { markItemsTaken } from '#domains/notes/store-taken-items'
-import { checkMayPublishNotes, checkMayStartNotes } from '#domains/notes/text/rules'
-import type { NotesExtras, NotesStatus } from '#domains/notes/view'
+import { checkMayStartNotes } from '#domains/notes/text/rules'
+import type { NotesExtras, NotesVisibility } from '#domains/notes/view'
 import { readPictureSizes } from '#domains/site/pictures/store'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -20,12 +21,20 @@ import { type Rendered, renderMarkdown } from '#lib/markdown/render'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { regenerateDraft } from './commands-draft-from-board.ts'
-import { type SavedNotes, updateNotesWithHistory } from './commands-with-history.ts'
+import { updateNotesWithHistory } from './commands-with-history.ts'
+import {
+  checkMayWriteNotes,
+  checkNotChangedMeanwhile,
+  checkTextFitsReaders,
+  type Intent,
+  invalidText,
+  onlyOrganizersShare,
+} from './rules-saving.ts'
 
 const noNotes = () => fail('not-found', 'no-notes', t('This event has no notes yet.'))
 const notPublished = () => fail('conflict', 'not-published', t('These notes aren’t published.'))
 
-type EventWithExistingNotes = store.EventWithNotes & { notes: SavedNotes }
+type EventWithExistingNotes = store.EventWithNotes & { notes: store.SavedNotes }
 
 async function loadEventForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.EventWithNotes>> {
   const meeting = isId(eventId) ? await store.readEventWithNotes(tx, { id: eventId }) : null
@@ -65,12 +74,12 @@ export async function startNotes(actor: Actor, eventId: string): Promise<Result<
   })
 }
 
-/** Saves notes. Fails if someone has saved a newer revision. Only organizers can change published notes. */
+/** Saves notes. Fails if someone has saved a newer revision. Only organizers can change shared or published notes. */
 export async function saveNotes(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
   return saveNotesWithIntent(actor, eventId, input, 'save')
 }
 
-/** Saves notes only if they are a draft, so that nothing becomes public. */
+/** Saves notes only if they are a draft, so that nothing reaches readers. */
 export async function saveNotesDraft(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
   return saveNotesWithIntent(actor, eventId, input, 'draft')
 }
@@ -85,14 +94,36 @@ export async function publishNotesInEditor(actor: Actor, eventId: string, input:
   return saveNotesWithIntent(actor, eventId, input, 'publish-and-wait')
 }
 
-/** Send now: ends the wait after publishing. Thank-yous still wait for the event's end. Idempotent. */
+/** Saves notes, and lets anyone with their link read them. The emails wait ten minutes. Sharing again keeps the link. */
+export async function shareNotes(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
+  return saveNotesWithIntent(actor, eventId, input, 'share')
+}
+
+/** Ends the link to shared notes, and the emails that wait. Idempotent. */
+export async function stopSharingNotes(actor: Actor, eventId: string): Promise<Result<null>> {
+  if (!mayPublishNotes(actor)) return onlyOrganizersShare()
+
+  return transaction(async (tx) => {
+    await lockEventBeforeNotes(tx, eventId)
+    const meeting = await loadNotesForEditor(tx, actor, eventId)
+    if (!meeting.ok) return meeting
+    if (meeting.value.notes.visibility === 'published')
+      return editConflict(t('Someone else just published these notes.'), t('Reload the page to unpublish them.'))
+
+    if (await store.markNotesUnshared(tx, eventId))
+      await recordAuditEntry(tx, actor, { act: 'notes-unshared', subject: 'notes', subjectId: eventId })
+    return ok(null)
+  })
+}
+
+/** Send now: ends the wait after publishing or sharing. Thank-yous still wait for the event's end. Idempotent. */
 export async function sendNotesEmailsNow(actor: Actor, eventId: string): Promise<Result<null>> {
   if (!mayPublishNotes(actor)) return organizersOnly(t('Only organizers can publish or unpublish notes.'))
 
   return transaction(async (tx) => {
     const meeting = await loadNotesForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
-    if (meeting.value.notes.status !== 'published') return notPublished()
+    if (meeting.value.notes.visibility === 'draft') return notPublished()
 
     const where = { eventId, emailsWaitUntil: { gt: await readDatabaseTime(tx) } }
     const { count } = await tx.notes.updateMany({ where, data: { emailsWaitUntil: null } })
@@ -116,7 +147,7 @@ export async function unpublishNotes(actor: Actor, eventId: string, input: Notes
     const meeting = await loadNotesForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
 
-    const allowed = checkMayWriteNotes(actor, meeting.value.notes.status, 'draft')
+    const allowed = checkMayWriteNotes(actor, meeting.value.notes.visibility, 'draft')
     if (!allowed.ok) return allowed
 
     if (!(await store.markNotesUnpublished(tx, eventId, await readDatabaseTime(tx)))) return notPublished()
@@ -126,34 +157,32 @@ export async function unpublishNotes(actor: Actor, eventId: string, input: Notes
   })
 }
 
-/** What the editor asked for. `draft` saves only while the notes are unpublished. */
-type Intent = 'draft' | 'save' | 'publish' | 'publish-and-wait' | 'unpublish'
-
-/** For each intent: the status that it sets, if any, and its name in the audit log. */
+/** For each intent: who reads the notes afterwards, if it changes that, and its name in the audit log. */
 const effects = {
-  draft: { newStatus: null, act: 'notes-saved' },
-  save: { newStatus: null, act: 'notes-saved' },
-  publish: { newStatus: 'published', act: 'notes-published' },
-  'publish-and-wait': { newStatus: 'published', act: 'notes-published' },
-  unpublish: { newStatus: 'draft', act: 'notes-withdrawn' },
-} as const satisfies Record<Intent, { newStatus: NotesStatus | null; act: string }>
+  draft: { becomes: null, act: 'notes-saved' },
+  save: { becomes: null, act: 'notes-saved' },
+  share: { becomes: 'shared', act: 'notes-shared' },
+  publish: { becomes: 'published', act: 'notes-published' },
+  'publish-and-wait': { becomes: 'published', act: 'notes-published' },
+  unpublish: { becomes: 'draft', act: 'notes-withdrawn' },
+} as const satisfies Record<Intent, { becomes: NotesVisibility | null; act: string }>
 
-/** Checks the editor and their text, stores it with its new status, and schedules the thank-you for public notes. */
+/** Checks the editor and their text, stores it, and schedules the emails if the notes have readers. */
 async function saveNotesWithIntent(
   actor: Actor,
   eventId: string,
   input: NotesInput,
   intent: Intent,
 ): Promise<Result<null>> {
-  const { newStatus, act } = effects[intent]
+  const { becomes, act } = effects[intent]
 
   return transaction(async (tx) => {
-    if (newStatus || input.board) await lockEventBeforeNotes(tx, eventId)
+    if (becomes || input.board || input.addsSubscribers) await lockEventBeforeNotes(tx, eventId)
     const meeting = await loadNotesForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
     const { notes } = meeting.value
 
-    const allowed = checkMaySave(actor, meeting.value, input, newStatus)
+    const allowed = checkMaySave(actor, meeting.value, input, becomes)
     if (!allowed.ok) return allowed
 
     const isCurrent = checkNotChangedMeanwhile(notes, input.revision, intent)
@@ -170,21 +199,25 @@ async function saveNotesWithIntent(
     if (input.board) await saveBoardPrivacy(tx, actor, eventId, input.board)
 
     // On every save, since some recipients may not have the notes yet, such as after an import.
-    if ((newStatus ?? notes.status) === 'published') await scheduleThankYouEmails(tx, eventId)
+    const visibility = becomes ?? notes.visibility
+    if (visibility !== 'draft') {
+      if (input.addsSubscribers) await addSubscribers(tx, eventId)
+      await scheduleThankYouEmails(tx, eventId)
+    }
 
     await recordAuditEntry(tx, actor, { act, subject: 'notes', subjectId: eventId })
     return ok(null)
   })
 }
 
-/** Only organizers publish, or change published notes. Note-takers can't change who reads the board either. */
+/** Only organizers give notes readers, or change notes that have them. Note-takers can't change who reads the board either. */
 function checkMaySave(
   actor: Actor,
   meeting: EventWithExistingNotes,
   input: NotesInput,
-  newStatus: NotesStatus | null,
+  becomes: NotesVisibility | null,
 ): Result<null> {
-  const allowed = checkMayWriteNotes(actor, meeting.notes.status, newStatus)
+  const allowed = checkMayWriteNotes(actor, meeting.notes.visibility, becomes)
   if (!allowed.ok) return allowed
 
   const changesBoard = Object.keys(input.board ?? {}).length > 0
@@ -194,61 +227,44 @@ function checkMaySave(
   return ok(null)
 }
 
-/** @param revision - the one that the editor's form was opened with */
-function checkNotChangedMeanwhile(notes: SavedNotes, revision: number, intent: Intent): Result<null> {
-  if (intent === 'draft' && notes.status === 'published')
-    return editConflict(
-      t('Someone else just published these notes.'),
-      t('If you save now, everyone can read your changes.'),
-    )
-
-  if (revision === notes.revision) return ok(null)
-
-  if (notes.fromBoard)
-    return editConflict(
-      t('Someone else just changed the board.'),
-      t('The draft has changed with it. Check the text, then save again.'),
-    )
-
-  return editConflict(t('Someone else just saved these notes.'))
-}
-
 /** What to store for the editor's input. Fails if the text or a photo can't be used. */
 async function prepareChange(
   tx: Tx,
-  notes: SavedNotes,
+  notes: store.SavedNotes,
   input: NotesInput,
   intent: Intent,
 ): Promise<Result<store.NotesChange & { text: Rendered }>> {
-  const { newStatus } = effects[intent]
+  const { becomes } = effects[intent]
   const text = renderNotesMarkdown(input.markdown)
   if (!text.ok) return text
 
-  const fits = checkTextFitsStatus(text.value.markdown, notes.status, newStatus)
+  const fits = checkTextFitsReaders(text.value.markdown, notes.visibility, becomes)
   if (!fits.ok) return fits
 
   const extras = await resolveNotesExtras(tx, input)
   if (!extras.ok) return extras
 
   const now = await readDatabaseTime(tx)
+  const addsRecipients = input.addsSubscribers && (becomes ?? notes.visibility) !== 'draft'
+  const emailsWait = intent === 'publish-and-wait' || intent === 'share' || addsRecipients
+
   return ok({
     text: text.value,
     extras: extras.value,
     now,
-    ...(newStatus && { status: newStatus, publishedAt: publishedAtForStatus(notes, newStatus, now) }),
-    ...(intent === 'publish-and-wait' && { emailsWaitUntil: new Date(+now + notesEmailWaitMs) }),
+    ...(becomes && columnsFor(becomes, notes, now)),
+    ...(emailsWait && { emailsWaitUntil: new Date(+now + notesEmailWaitMs) }),
   })
 }
 
-/** A draft may have any text. Notes that are or become public must be fit to publish. */
-function checkTextFitsStatus(markdown: string, before: NotesStatus, after: NotesStatus | null): Result<null> {
-  if ((after ?? before) !== 'published') return ok(null)
+function columnsFor(
+  visibility: NotesVisibility,
+  before: store.SavedNotes,
+  now: Date,
+): Pick<store.NotesChange, 'status' | 'publishedAt' | 'sharedAt'> {
+  if (visibility === 'shared') return { sharedAt: before.sharedAt ?? now }
 
-  if (after === null && markdown.trim() === '')
-    return invalidText('notes-empty', t('These notes are published, so they can’t be empty. Unpublish them instead.'))
-
-  const publishable = checkMayPublishNotes(markdown)
-  return publishable.ok ? ok(null) : invalidText(publishable.failure.code, publishable.failure.message)
+  return { status: visibility, publishedAt: visibility === 'published' ? (before.publishedAt ?? now) : null }
 }
 
 /** The photos, links and attendance in the input, with each photo's size. Fails if a photo no longer exists. */
@@ -274,21 +290,7 @@ async function resolveNotesExtras(tx: Tx, input: NotesInput): Promise<Result<Par
   return fail('invalid', 'no-such-picture', message, { fields: { photos: [message] } })
 }
 
-function checkMayWriteNotes(actor: Actor, before: NotesStatus, after: NotesStatus | null): Result<null> {
-  if (mayPublishNotes(actor)) return ok(null)
-  if (after !== null) return organizersOnly(t('Only organizers can publish or unpublish notes.'))
-  if (before === 'draft') return ok(null)
-  return fail('forbidden', 'already-published', t('These notes are published. Only an organizer can change them now.'))
-}
-
-function publishedAtForStatus(before: { publishedAt: Date | null }, status: NotesStatus, now: Date): Date | null {
-  return status === 'published' ? (before.publishedAt ?? now) : null
-}
-
 function renderNotesMarkdown(markdown: string): Result<Rendered> {
   const text = renderMarkdown(markdown)
   return text.ok ? text : invalidText(text.failure.code, text.failure.message)
 }
-
-const invalidText = (code: string, message: string) =>
-  fail('invalid', code, message, { fields: { markdown: [message] } })

@@ -4,16 +4,22 @@ import {
   readNotesEmailTimes,
   restartQueuedThankYouJob,
 } from '#domains/events/feedback/store'
+import { markAddedSubscribersSent } from '#domains/events/feedback/store-added-subscribers'
+import { enqueueForGuestsAndList } from '#domains/events/invitations/commands-event-mails'
 import { enqueueMails, mailBatchSize } from '#domains/mail/outbox'
 import { lockNotes } from '#domains/notes/store'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { sendRequestedNotes } from './email-requests.ts'
 
-/** Emails the published notes once to guests, and to everyone who requested them. Idempotent, even with two workers. */
+/**
+ * Emails the notes to guests, to everyone who requested them, and to added subscribers. Someone who is in several of these groups
+ * gets only the email of the first. Idempotent, even with two workers.
+ */
 export async function emailNotesToGuests(eventId: string): Promise<void> {
   await postponeIfTooEarly(eventId)
   while ((await enqueueThankYouEmailBatch(eventId)) === mailBatchSize);
   await sendRequestedNotes(eventId)
+  await enqueueEmailsToAddedSubscribers(eventId)
 }
 
 /** Closing the board starts the job at once, and reopening it moves the event's end. */
@@ -27,7 +33,7 @@ function postponeIfTooEarly(eventId: string): Promise<void> {
   })
 }
 
-/** Schedules the emails with the notes for when the event and the wait after publishing are both over. */
+/** Schedules the emails with the notes for when the event and the wait for corrections are both over. */
 export async function scheduleThankYouEmails(tx: Tx, eventId: string): Promise<void> {
   const { thanksAt } = await readNotesEmailTimes(tx, eventId)
   await enqueueThankYouJob(tx, eventId, thanksAt)
@@ -44,5 +50,14 @@ function enqueueThankYouEmailBatch(eventId: string): Promise<number> {
     const mails = guests.map(({ rsvpId, email: to }) => ({ kind: 'event-thanks' as const, to, payload: { rsvpId } }))
     await enqueueMails(tx, mails, { bulk: true })
     return guests.length
+  })
+}
+
+function enqueueEmailsToAddedSubscribers(eventId: string): Promise<void> {
+  return transaction(async (tx) => {
+    const added = await markAddedSubscribersSent(tx, eventId)
+    const kind = 'notes-to-subscriber' as const
+    const mails = added.map(({ requestId, email: to }) => ({ kind, to, payload: { requestId } }))
+    await enqueueForGuestsAndList(tx, eventId, mails)
   })
 }

@@ -3,14 +3,14 @@ import { findNextPublishedEvent } from '#domains/events/feedback/store'
 import { nextEventNameOf, nextEventSentenceOf } from '#domains/events/feedback/view-next-event'
 import { inviteGuest, readEventUrlForGuest } from '#domains/events/invitations/mail'
 import type { MailBlock, MailLink } from '#domains/mail/render-html-and-text'
+import { notesUrlOf } from '#domains/notes/queries-shared-link'
+import type { SavedNotes } from '#domains/notes/store'
 import { containsAny, type Phrase } from '#domains/notes/text/rules-text-matching'
 import { decisionsOf, type Outcome, openActionsForMail, withoutHiddenTopic } from '#domains/notes/topics/view-outcomes'
 import { takeawaysWithTopicsOf } from '#domains/notes/topics/view-outline'
-import { type NotesExtras, topicTitlesOf } from '#domains/notes/view'
+import { topicTitlesOf } from '#domains/notes/view'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { env } from '#lib/env'
-import { paths } from '#lib/paths'
 import { cutAtWord } from '#lib/text/unicode'
 import { formatEventTime } from '#lib/time/date-format'
 import type { HourCycle } from '#lib/time/local-format'
@@ -77,7 +77,8 @@ function questionAndAnswerOf({ text, topic }: Outcome): string {
 }
 
 /** The links to an event's notes, with this label, and to its recording if there is one. */
-export function notesAndRecordingLinks(label: string, { slug }: Event, { recordingUrl }: NotesExtras): MailLink[] {
-  const notes = { label, url: env().siteUrl + paths.notes(slug) }
+export function notesAndRecordingLinks(label: string, event: Event, saved: SavedNotes): MailLink[] {
+  const notes = { label, url: notesUrlOf(event, saved) }
+  const { recordingUrl } = saved.extras
   return recordingUrl ? [notes, { label: t('Watch the recording'), url: recordingUrl }] : [notes]
 }

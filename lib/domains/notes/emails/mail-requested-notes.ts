@@ -1,9 +1,9 @@
 import type { Root, RootContent } from 'hast'
 import { readEventCard } from '#domains/events/mail-parts/mail'
 import type { MailBlock } from '#domains/mail/render-html-and-text'
+import type { SavedNotes } from '#domains/notes/store'
 import { topicRangesOf } from '#domains/notes/topics/rules'
 import { notesOutlineOf } from '#domains/notes/topics/view-outline'
-import type { NotesExtras } from '#domains/notes/view'
 import { resolveLinks } from '#domains/resources/mentions/queries'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
@@ -43,26 +43,22 @@ function truncateNotes(tree: Root): Root {
 }
 
 /** The event's card and the notes themselves, for someone who asked to get them by email. */
-export async function notesMailBlocks(
-  event: Event,
-  { tree, extras }: { tree: Root; extras: NotesExtras },
-  hourCycle: HourCycle,
-): Promise<MailBlock[]> {
+export async function notesMailBlocks(event: Event, notes: SavedNotes, hourCycle: HourCycle): Promise<MailBlock[]> {
   const { siteUrl } = env()
   const card = await readEventCard(db(), event.id, { hourCycle })
   // Use the notes' link preview picture: it is their first photo, in a format that all email programs support.
   const photo = { url: siteUrl + paths.notesPicture(event.slug), alt: '', width: 1200, height: 630 }
 
-  const whole = withEventTakeawaysFirst(tree)
+  const whole = withEventTakeawaysFirst(notes.tree)
   const beginning = truncateNotes(whole)
   const isWhole = beginning === whole
 
   return [
-    extras.photos.length > 0 ? { ...card, cover: photo } : card,
+    notes.extras.photos.length > 0 ? { ...card, cover: photo } : card,
     { markdown: await resolveLinks(beginning, { source: `notes:${event.id}` }), siteUrl },
     {
       text: isWhole ? t('Want to share the notes?') : t('There’s more.'),
-      links: notesAndRecordingLinks(isWhole ? t('Open them on our site') : t('Read all the notes'), event, extras),
+      links: notesAndRecordingLinks(isWhole ? t('Open them on our site') : t('Read all the notes'), event, notes),
     },
   ]
 }

@@ -5,19 +5,14 @@ import {
   hasRated,
   hasStoppedNotes,
   markGuestUnthanked,
+  mayEmailLink,
   mayEmailNotes,
 } from '#domains/events/feedback/store'
-import { readInviteeFooter } from '#domains/events/mail-parts/mail'
 import { guestState, isOnWaitlist } from '#domains/events/rules-guest-state'
 import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
 import { isolateBidi, type MailBlock, type MailLink, renderMail } from '#domains/mail/render-html-and-text'
-import {
-  type EventWithNotes,
-  readEventWithNotes,
-  readTakenBackTexts,
-  wereNotesEmailedBefore,
-} from '#domains/notes/store'
-import { readHiddenWords } from '#domains/notes/topics/store-read'
+import { notesUrlOf } from '#domains/notes/queries-shared-link'
+import { readEventWithNotes, type SavedNotes, wereNotesEmailedBefore } from '#domains/notes/store'
 import { reminderSwitchLink } from '#domains/people/account/queries-reminder-link'
 import { importedListFooter } from '#domains/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#domains/people/subscriptions/store'
@@ -29,9 +24,9 @@ import { env } from '#lib/env'
 import { enqueueJob } from '#lib/jobs/queue'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { highlightBlocks, inviteToNextEvent, notesAndRecordingLinks, outcomeBlocks } from './mail-blocks.ts'
+import { composeShortNotes, type ShortNotes, shortNotesMail } from './mail-short-notes.ts'
 
-/** The email that thanks a guest and links to the notes. Not sent if the notes were unpublished, or published again, meanwhile. */
+/** The email that thanks a guest and links to the notes. Not sent if they have become private, or wait again, meanwhile. */
 export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
   'event-thanks': async ({ rsvpId }, to) => {
     const rsvp = await findGuestForFeedback(db(), rsvpId)
@@ -46,15 +41,18 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const isUnwanted =
       !rsvp.person.wantsReminders || (waited && !subscriptionId) || (await hasStoppedNotes(db(), event.id, to))
     const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
-    if (!notes || isUnwanted || !(await mayEmailNotes(db(), event.id))) {
+    const mayEmail = waited ? mayEmailNotes : mayEmailLink
+    if (!notes || isUnwanted || !(await mayEmail(db(), event.id))) {
       await (isUnwanted ? dropUnwantedThankYou(rsvpId, event.id) : markGuestUnthanked(db(), rsvpId))
       return null
     }
 
     const alreadySent =
       thankedAt !== null && (await wereNotesEmailedBefore(db(), { eventId: event.id, email: to }, thankedAt))
-    const content = await composeContent(event, notes, { guest: { id: rsvp.personId, email: to }, alreadySent })
-    if (waited && subscriptionId) return waitedInVainMail(event, subscriptionId, content)
+    const content = await composeShortNotes(event, notes, { guest: { id: rsvp.personId, email: to }, alreadySent })
+    const switchLink = reminderSwitchLink(rsvp.person)
+    if (waited && subscriptionId)
+      return shortNotesMail(event, waitedInVainText(), content, { subscriptionId, switchLink })
 
     const scope = feedbackTokenScope({ eventId: event.id, email: to })
     const reason = seated ? hadSeatReason() : t('You got this email because you came to this event.')
@@ -65,6 +63,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
       rated: await hasRated(db(), rsvpId),
       isSubscriber: subscriptionId !== null,
       why: rsvp.importedFrom ? importedListFooter(rsvp.importedFrom) : reason,
+      switchLink,
     })
   },
 }
@@ -77,46 +76,32 @@ function dropUnwantedThankYou(rsvpId: string, eventId: string): Promise<void> {
   })
 }
 
+const waitedInVainText = () => t('You were on the waitlist, and we’re sorry that you didn’t get a seat.')
+
 const hadSeatReason = () => t('You got this email because you had a seat at this event.')
 
 /** The thank-you for no guest, so it has no personal link, and records no invitation. */
-export async function thankYouPreviewMail(event: Event, notes: Notes): Promise<RenderedMail> {
-  return thankYouMail(event, await composeContent(event, notes), {
-    feedbackUrl: env().siteUrl + paths.notes(event.slug),
+export async function thankYouPreviewMail(event: Event, notes: SavedNotes): Promise<RenderedMail> {
+  return thankYouMail(event, await composeShortNotes(event, notes), {
+    feedbackUrl: notesUrlOf(event, notes),
     uncounted: false,
     rated: false,
     isSubscriber: false,
     why: hadSeatReason(),
+    switchLink: reminderSwitchLink(null),
   })
 }
 
-type Notes = NonNullable<EventWithNotes['notes']>
-
-type Content = { summary: MailBlock[]; nextEvent: MailBlock[]; notesLinks: MailBlock; footerLink: MailLink }
-
-/** With a `guest`, this may record that they are invited to the next event. */
-async function composeContent(
-  event: Event,
-  { tree, extras }: Notes,
-  { guest, alreadySent = false }: { guest?: { id: string; email: string }; alreadySent?: boolean } = {},
-): Promise<Content> {
-  const { hourCycle } = await getSite()
-  const hidden = [...(await readHiddenWords(db(), event.id)), ...(await readTakenBackTexts(db(), event.id))]
-
-  return {
-    summary: alreadySent ? [] : [...highlightBlocks(tree, hidden), ...outcomeBlocks(tree, hidden)],
-    nextEvent: await inviteToNextEvent(event, hourCycle, guest),
-    notesLinks: {
-      text: alreadySent ? t('We’ve already sent you the notes.') : t('The notes are on our site.'),
-      links: notesAndRecordingLinks(t('Read the notes'), event, extras),
-    },
-    footerLink: reminderSwitchLink(guest ?? null),
-  }
+type Reader = {
+  feedbackUrl: string
+  uncounted: boolean
+  rated: boolean
+  isSubscriber: boolean
+  why: string
+  switchLink: MailLink
 }
 
-type Reader = { feedbackUrl: string; uncounted: boolean; rated: boolean; isSubscriber: boolean; why: string }
-
-async function thankYouMail(event: Event, content: Content, reader: Reader): Promise<RenderedMail> {
+async function thankYouMail(event: Event, content: ShortNotes, reader: Reader): Promise<RenderedMail> {
   const { feedbackUrl, uncounted } = reader
   const title = isolateBidi(event.title)
   const offerToSubscribe = {
@@ -136,31 +121,8 @@ async function thankYouMail(event: Event, content: Content, reader: Reader): Pro
       ...(reader.isSubscriber ? [] : [offerToSubscribe]),
     ],
     reader.why,
-    content.footerLink,
+    reader.switchLink,
   )
-}
-
-/** What a subscriber who stayed on the waitlist gets in place of the thank-you. */
-async function waitedInVainMail(
-  event: { title: string },
-  subscriptionId: string,
-  { summary, nextEvent, notesLinks, footerLink }: Content,
-): Promise<RenderedMail> {
-  const { why, block, headers } = await readInviteeFooter(db(), { id: subscriptionId, isSubscriber: true })
-  const mail = renderMail(
-    t('Notes: {title}', { title: isolateBidi(event.title) }),
-    await getSite(),
-    [
-      { text: t('You were on the waitlist, and we’re sorry that you didn’t get a seat.') },
-      ...nextEvent,
-      ...summary,
-      notesLinks,
-      block,
-    ],
-    why,
-    footerLink,
-  )
-  return { ...mail, headers }
 }
 
 /** Asks for a rating. A guest who gave one still gets the link, since only its page takes comments. */

@@ -30,7 +30,7 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
   'notes-drafted': async ({ eventId, saved }, to) => {
     const meeting = await readEventWithNotes(db(), { id: eventId })
     const person = await findPersonByEmail(db(), to)
-    if (meeting?.notes?.status !== 'draft' || !person || person.removedAt) return null
+    if (meeting?.notes?.visibility !== 'draft' || !person || person.removedAt) return null
     // Skip the email if the board was reopened. For a generated draft, empty text shows that: reopening empties it.
     if (saved ? meeting.board !== 'closed' : meeting.notes.markdown === '') return null
     const publishes = person.role === 'organizer'

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { checkToken, makeToken, readToken, type TokenScope, tokenGivesSeat } from '#lib/auth/token'
+import { checkToken, makeToken, neverExpires, readToken, type TokenScope, tokenGivesSeat } from '#lib/auth/token'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { ok, type Result, signInFirst } from '#lib/result'
 
@@ -17,7 +17,7 @@ export async function resetCalendarUrl(actor: Actor): Promise<Result<null>> {
 export async function getCalendarToken(actor: Actor): Promise<string | null> {
   const generation = actor.kind === 'member' ? await readCalendarUrlResetCount(db(), actor.id) : null
   if (actor.kind !== 'member' || generation === null) return null
-  return makeToken(actor.id, calendarExpiry, calendarTokenScope(actor.id, generation))
+  return makeToken(actor.id, neverExpires, calendarTokenScope(actor.id, generation))
 }
 
 /** The person whose calendar feed has this token. Null if the token is invalid or revoked. */
@@ -33,9 +33,6 @@ export async function findCalendarOwner(
   if (checkToken(token, scope, new Date()) !== 'good') return null
   return { personId: token.id, givesSeat: tokenGivesSeat(token, scope) }
 }
-
-/** Every token needs an expiry, but a calendar URL should work until it is replaced, so this date is far away. */
-const calendarExpiry = new Date('2200-01-01T00:00:00Z')
 
 function calendarTokenScope(personId: string, generation: number): TokenScope {
   return { purpose: 'calendar', subject: personId, generation, givesSeat: true }

@@ -21,6 +21,8 @@ export async function createPicture(tx: Tx, picture: NewPicture, id = newId()): 
 
 const refersToPicture = (text: string) => Prisma.raw(`picture_ids(${text}) @> ARRAY[p."id"]`)
 
+const isInNotes = refersToPicture('n."markdown" || n."photos"::text')
+
 /** SQL: a row for each use of the picture `p`, with whether that use is public, and the notes that it belongs to. */
 const uses = Prisma.sql`
   SELECT event_is_public(e) AS "isPublic", NULL::uuid AS "notesId" FROM "Event" e
@@ -30,16 +32,17 @@ const uses = Prisma.sql`
   UNION ALL SELECT EXISTS (SELECT 1 FROM "Event" e WHERE e."place" = v."place" AND event_is_public(e) AND e."mode" <> 'online'),
     NULL FROM "Venue" v WHERE v."photoId" = p."id"
   UNION ALL SELECT n."status" = 'published' AND event_is_public(e), n."eventId"
-    FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId" WHERE ${refersToPicture('n."markdown" || n."photos"::text')}
+    FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId" WHERE ${isInNotes}
   UNION ALL SELECT y."status" = 'published', NULL FROM "Entry" y WHERE ${refersToPicture('y."markdown"')}
   UNION ALL SELECT true, NULL FROM "SiteText" t WHERE ${refersToPicture('t."markdown"')}
   UNION ALL SELECT false, o."notesId" FROM "TextVersion" o WHERE ${refersToPicture('o."markdown"')}`
 
 /**
  * A picture's file and who may see it. `isEdited` is true if the reader may need the picture to edit notes. That holds
- * for a moderator or note-taker if the picture is in their event's notes, or is not used anywhere yet.
+ * for a moderator or note-taker if the picture is in their event's notes, or is not used anywhere yet. `isShared` is true
+ * if it is in notes that are shared by link.
  */
-type StoredPicture = { bytes: Uint8Array<ArrayBuffer>; isPublic: boolean; isEdited: boolean }
+type StoredPicture = { bytes: Uint8Array<ArrayBuffer>; isPublic: boolean; isShared: boolean; isEdited: boolean }
 
 /** Reads a picture and who may see it. Null for an unused one, unless it came from the editor or an event's form. */
 export async function readPicture(
@@ -51,6 +54,8 @@ export async function readPicture(
   const column = size === 'small' ? Prisma.sql`p."small"` : Prisma.sql`p."large"`
   const [row = null] = await tx.$queryRaw<StoredPicture[]>`
     SELECT ${column} AS "bytes", coalesce(used."isPublic", false) AS "isPublic",
+      EXISTS (SELECT FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId"
+               WHERE n."sharedAt" IS NOT NULL AND event_is_public(e) AND ${isInNotes}) AS "isShared",
       EXISTS (SELECT 1 FROM (SELECT "eventId", "personId" FROM "EventModerator"
                 UNION ALL SELECT "eventId", "personId" FROM "EventRole" WHERE "role" = 'note-taker') m
                 JOIN "Event" own ON own."id" = m."eventId"

@@ -3,7 +3,7 @@ import { getBoard } from '#domains/board/queries'
 import { countAttendance, hasAttended, linkRsvpToParticipant } from '#domains/events/attendance/store'
 import { rsvpToken } from '#domains/events/calendar/queries'
 import { checkIn } from '#domains/events/check-in/commands'
-import { countUnthankedGuests } from '#domains/events/feedback/store'
+import { readNotesEmailBacklog } from '#domains/events/feedback/store-recipients'
 import { checkInByMeetingLink, seatPathOf } from '#domains/events/meeting-links/meeting-links'
 import { cancelRsvpAsMember, cancelRsvpByLink, rsvpAsMember, undoCancelAsMember } from '#domains/events/rsvp/commands'
 import { blockPerson } from '#domains/organize/commands-block-person'
@@ -70,7 +70,7 @@ it.each(Object.keys(waysToCancel))('canceling before the start takes back taking
   await waysToCancel[way]?.(meeting)
 
   expect(await meeting.outcome()).toEqual(absent)
-  expect(await countUnthankedGuests(meeting.id)).toBe(0)
+  expect(await readNotesEmailBacklog(meeting.id)).toMatchObject({ guests: 0 })
 })
 
 it('takes back nothing after the start', async () => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { countSeatsTaken } from '#components/events/guests/guest-counts.ts'
 import { addWalkIn, checkIn } from '#domains/events/check-in/commands'
 import { getCheckInList } from '#domains/events/check-in/queries'
-import { countUnthankedGuests } from '#domains/events/feedback/store'
+import { readNotesEmailBacklog } from '#domains/events/feedback/store-recipients'
 import { seatGuest } from '#domains/events/guests/commands'
 import { countSeatedPeopleByEvent } from '#domains/events/lists/store'
 import { getEvent, getEventWithGuestCounts } from '#domains/events/pages/queries'
@@ -70,7 +70,7 @@ it('counts and lists them after the event, and sends the notes to those with an 
   expect(valued(await getEventWithGuestCounts(olga, event.id)).came).toBe(1)
   valued(await addWalkIn(olga, event.id, { id: newId(), name: 'Di', email: 'di@example.org' }))
   expect(await getEvent(visitor, event.slug)).toMatchObject({ came: 2 })
-  expect(await countUnthankedGuests(event.id)).toBe(1)
+  expect(await readNotesEmailBacklog(event.id)).toMatchObject({ guests: 1 })
   const rows = valued(await getGuestListCsv(olga, event.id)).text.split('\r\n')
   expect(rows.slice(1, 3)).toEqual([
     expect.stringMatching(/^Di,di@example\.org,going/),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { countUnthankedGuests, readNotesEmailBacklog } from '#domains/events/feedback/store'
+import { readNotesEmailBacklog } from '#domains/events/feedback/store-recipients'
 import { inviteNewSubscriber } from '#domains/events/invitations/new-subscribers'
 import { countAnnouncementRecipients } from '#domains/events/invitations/store'
 import { countInvitees } from '#domains/events/invitations/store-invitees'
@@ -227,11 +227,11 @@ it.each(['before', 'after'])('sends notes only to those who came, if stopped %s 
   await db().event.update({ where: { id: call.first }, data: timesIn(-1) })
   const tree = { type: 'root', children: [] }
   await db().notes.create({ data: { eventId: call.first, markdown: '', tree, status: 'published' } })
-  expect(await countUnthankedGuests(call.first)).toBe(2)
+  expect(await readNotesEmailBacklog(call.first)).toMatchObject({ guests: 2 })
 
   if (when === 'after') await emailNotesToGuests(call.first)
   for (const member of [ana, absent, declined]) valued(await setOwnSeriesStopped(member, stop))
-  expect(await readNotesEmailBacklog(call.first)).toMatchObject({ asked: 0, guests: when === 'before' ? 1 : 0 })
+  expect(await readNotesEmailBacklog(call.first)).toMatchObject({ others: 0, guests: when === 'before' ? 1 : 0 })
   await emailNotesToGuests(call.first)
 
   expect([await newsFor(ana), await newsFor(absent), await newsFor(declined)]).toEqual([['Thanks for coming'], [], []])

@@ -61,7 +61,7 @@ it('stops three reminders and the thank-you, counts none of them, and links to t
   const { event, ana, bo, olga } = await scene()
   await remindAt(event)
   await endWithNotes(olga, event)
-  expect(await getThankYouRecipientCount(olga, event.id)).toMatchObject({ guests: 1, asked: 0 })
+  expect(await getThankYouRecipientCount(olga, event.id)).toMatchObject({ guests: 1, others: 0 })
   await runDueJobs()
 
   expect((await outbox()).filter(({ recipient }) => recipient === ana.email)).toEqual([])
@@ -178,7 +178,7 @@ it('sends a skipped guest the notes on request, and the ordinary invitation', as
   await runDueJobs()
 
   valued(await requestNotesAsMember(ana, event.slug))
-  expect(await getThankYouRecipientCount(olga, event.id)).toMatchObject({ guests: 0, asked: 1 })
+  expect(await getThankYouRecipientCount(olga, event.id)).toMatchObject({ guests: 0, others: 1 })
   await runDueJobs()
   expect(await subjectsOf(ana)).toEqual(['Notes'])
 

@@ -21,7 +21,9 @@ import {
   saveNotes,
   saveNotesDraft,
   sendNotesEmailsNow,
+  shareNotes,
   startNotes,
+  stopSharingNotes,
   unpublishNotes,
 } from '#domains/notes/editing/commands'
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
@@ -39,11 +41,17 @@ import { id } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 const eventIdForm = z.object({ eventId: id })
-const commands = { draft: saveNotesDraft, save: saveNotes, publish: publishNotesInEditor, unpublish: unpublishNotes }
-const done = { draft: 'saved', save: 'saved', publish: 'published', unpublish: 'taken-back' }
+const commands = {
+  draft: saveNotesDraft,
+  save: saveNotes,
+  share: shareNotes,
+  publish: publishNotesInEditor,
+  unpublish: unpublishNotes,
+}
+const done = { draft: 'saved', save: 'saved', share: 'shared', publish: 'published', unpublish: 'taken-back' }
 const textRefOf = (eventId: string): TextRef => ({ textKind: 'notes', textId: eventId })
 
-/** Saves the notes and, depending on the button, publishes or unpublishes them. */
+/** Saves the notes and, depending on the button, shares, publishes or unpublishes them. */
 export async function writeNotes(_before: TextFormState, form: FormData): Promise<TextFormState> {
   const which = parse(eventIdForm, formValues(form))
   if (!which.ok) return { failure: which.failure, values: formValues(form) }
@@ -76,7 +84,8 @@ async function trySaving(eventId: string, intent: keyof typeof commands, values:
   })
   if (!input.ok) return input.failure
 
-  const warned = intent === 'publish' ? await checkEditorWasWarned(eventId, values) : ok(null)
+  const addsReaders = intent === 'publish' || intent === 'share'
+  const warned = addsReaders ? await checkEditorWasWarned(eventId, intent, values) : ok(null)
   if (!warned.ok) return warned.failure
 
   const saved = await runAction((actor) => commands[intent](actor, eventId, input.value))
@@ -84,7 +93,11 @@ async function trySaving(eventId: string, intent: keyof typeof commands, values:
 }
 
 /** Stops once, and shows the warning, if a quote was hidden or taken back while the editor was open. */
-async function checkEditorWasWarned(eventId: string, { warnedQuotes }: FormValues): Promise<Result<null>> {
+async function checkEditorWasWarned(
+  eventId: string,
+  intent: 'publish' | 'share',
+  { warnedQuotes }: FormValues,
+): Promise<Result<null>> {
   if (warnedQuotes === undefined) return ok(null)
 
   const saved = await getNotesForEditor(await currentActor(), eventId)
@@ -94,7 +107,9 @@ async function checkEditorWasWarned(eventId: string, { warnedQuotes }: FormValue
   return fail(
     'conflict',
     'quote-withdrawn',
-    t('Not published yet: something in these notes was just hidden or taken back. See the warning above.'),
+    intent === 'share'
+      ? t('Not shared yet: something in these notes was just hidden or taken back. See the warning above.')
+      : t('Not published yet: something in these notes was just hidden or taken back. See the warning above.'),
   )
 }
 
@@ -157,5 +172,13 @@ export async function sendNow(_before: FormState, form: FormData): Promise<FormS
   return runForm(form, eventIdForm, {
     command: (actor, { eventId }) => sendNotesEmailsNow(actor, eventId),
     done: ({ eventId }) => redirectWithConfirmation(paths.organizeNotes(eventId), 'sent'),
+  })
+}
+
+/** Ends the link to shared notes. Its redirect also keeps unsaved text. */
+export async function stopSharing(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, eventIdForm, {
+    command: (actor, { eventId }) => stopSharingNotes(actor, eventId),
+    done: ({ eventId }) => redirectWithConfirmation(paths.organizeNotes(eventId), 'unshared'),
   })
 }

@@ -6,6 +6,7 @@ import { LinkedInPost } from '#components/events/messages/linkedin-post.tsx'
 import { EventNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesWorkspace } from '#components/notes/notes-editor.tsx'
+import { SharedLink } from '#components/notes/shared-link.tsx'
 import { WaitingEmailsNotice } from '#components/notes/waiting-emails-notice.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -19,12 +20,13 @@ import { isPast } from '#domains/events/view'
 import { getBoardPrivacyInfo } from '#domains/notes/board-privacy'
 import { getTextHistory } from '#domains/notes/editing/autosave-and-history'
 import { getNotesForEditor } from '#domains/notes/queries'
+import type { NotesVisibility } from '#domains/notes/view'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
 import { paths } from '#lib/paths'
 import { formatDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
-import { begin, closeBoard, sendNow, writeNotes } from './actions.ts'
+import { begin, closeBoard, sendNow, stopSharing, writeNotes } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: notes'), robots: { index: false } })
 
@@ -37,10 +39,19 @@ function confirmationOf(done: unknown, membersOnly: boolean): string | null {
     published: membersOnly
       ? t('Published. All members can read them now.')
       : t('Published. Everyone can read them now.'),
+    shared: t('Shared. The link is below.'),
+    unshared: t('Sharing has stopped. The link no longer works.'),
     'taken-back': t('Unpublished. Only their editors can see them now.'),
   }
 
   return typeof done === 'string' && Object.hasOwn(confirmations, done) ? (confirmations[done] ?? null) : null
+}
+
+function labelsOf(visibility: NotesVisibility): { badge: string; view: string } {
+  if (visibility === 'published') return { badge: t('Published'), view: t('View published notes') }
+  if (visibility === 'shared') return { badge: t('Shared by link'), view: t('View shared notes') }
+
+  return { badge: t('Draft'), view: t('View draft') }
 }
 
 export default async function EditNotesPage({
@@ -51,7 +62,7 @@ export default async function EditNotesPage({
   const actor = await requireMember(paths.organizeNotes(id))
   const editorData = await getNotesForEditor(actor, id)
   if (!editorData.ok) return refusedPage(editorData.failure)
-  const { event, notes, mayPublish, hiddenWords, recap } = editorData.value
+  const { event, notes, mayPublish, hiddenWords, recap, sharedUrl } = editorData.value
   // Note-takers may not open the event's other Organize pages, so they get no navigation.
   const managesEvent = (await getEventWithGuestCounts(actor, id)).ok
   const { done, at } = await searchParams
@@ -70,16 +81,19 @@ export default async function EditNotesPage({
         title={event.title}
         lead={
           notes ? (
-            <Badge tone={notes.status === 'published' ? 'yes' : 'quiet'}>
-              {notes.status === 'published' ? t('Published') : t('Draft')}
-            </Badge>
+            <Badge tone={notes.visibility === 'draft' ? 'quiet' : 'yes'}>{labelsOf(notes.visibility).badge}</Badge>
           ) : null
         }
         actions={
           <>
             {notes ? (
-              <ButtonLink href={paths.notes(event.slug)} variant="secondary" size="small">
-                {notes.status === 'published' ? t('View published notes') : t('View draft')}
+              <ButtonLink
+                href={sharedUrl ?? paths.notes(event.slug)}
+                plain={sharedUrl !== null}
+                variant="secondary"
+                size="small"
+              >
+                {labelsOf(notes.visibility).view}
               </ButtonLink>
             ) : null}
             {isBeforeMeeting ? (
@@ -97,13 +111,10 @@ export default async function EditNotesPage({
           </>
         }
       />
+      {sharedUrl ? <SharedLink url={sharedUrl} event={event} stopSharing={stopSharing} /> : null}
       {notes ? (
         <ResetOnSave at={at}>
-          <WaitingEmailsNotice
-            {...{ event, thanks, isOver, sendNow }}
-            markdown={notes.markdown}
-            hourCycle={site.hourCycle}
-          />
+          <WaitingEmailsNotice {...{ event, notes, thanks, isOver, sendNow }} hourCycle={site.hourCycle} />
         </ResetOnSave>
       ) : null}
       {hiddenWords.length > 0 ? (

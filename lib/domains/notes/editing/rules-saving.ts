@@ -1,0 +1,83 @@
+import { mayPublishNotes } from '#domains/notes/policy'
+import { checkMayPublishNotes } from '#domains/notes/text/rules'
+import type { NotesVisibility } from '#domains/notes/view'
+import type { Actor } from '#lib/auth/actor'
+import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
+
+// When notes may be saved. Shared notes have readers, so they follow the rules of published ones.
+
+/** What the editor asked for. `draft` saves only while the notes are neither shared nor published. */
+export type Intent = 'draft' | 'save' | 'share' | 'publish' | 'publish-and-wait' | 'unpublish'
+
+/** @param after - null if the save doesn't change who reads the notes */
+export function checkMayWriteNotes(actor: Actor, before: NotesVisibility, after: NotesVisibility | null): Result<null> {
+  if (mayPublishNotes(actor)) return ok(null)
+  if (after === 'shared') return onlyOrganizersShare()
+  if (after !== null) return organizersOnly(t('Only organizers can publish or unpublish notes.'))
+  if (before === 'draft') return ok(null)
+
+  return fail(
+    'forbidden',
+    'already-published',
+    before === 'shared'
+      ? t('These notes are shared by link. Only an organizer can change them now.')
+      : t('These notes are published. Only an organizer can change them now.'),
+  )
+}
+
+export const onlyOrganizersShare = (): Result<never> =>
+  organizersOnly(t('Only organizers can share notes or stop sharing them.'))
+
+type Saved = { visibility: NotesVisibility; revision: number; fromBoard: boolean }
+
+/** @param revision - the one that the editor's form was opened with */
+export function checkNotChangedMeanwhile(notes: Saved, revision: number, intent: Intent): Result<null> {
+  if (notes.visibility === 'published' && (intent === 'draft' || intent === 'share'))
+    return editConflict(
+      t('Someone else just published these notes.'),
+      t('If you save now, everyone can read your changes.'),
+    )
+
+  if (notes.visibility === 'shared' && intent === 'draft')
+    return editConflict(
+      t('Someone else just shared these notes.'),
+      t('If you save now, anyone with the link can read your changes.'),
+    )
+
+  if (revision === notes.revision) return ok(null)
+
+  if (notes.fromBoard)
+    return editConflict(
+      t('Someone else just changed the board.'),
+      t('The draft has changed with it. Check the text, then save again.'),
+    )
+
+  return editConflict(t('Someone else just saved these notes.'))
+}
+
+/** A draft may have any text. Notes that have or get readers must be fit to publish. */
+export function checkTextFitsReaders(
+  markdown: string,
+  before: NotesVisibility,
+  after: NotesVisibility | null,
+): Result<null> {
+  if ((after ?? before) === 'draft') return ok(null)
+
+  const publishable = checkMayPublishNotes(markdown)
+  if (publishable.ok) return publishable
+
+  const { code, message } = publishable.failure
+  return invalidText(code, after === 'published' ? message : emptyNotesText(before, after))
+}
+
+function emptyNotesText(before: NotesVisibility, after: NotesVisibility | null): string {
+  if (after === 'shared') return t('There’s nothing to share yet. Write something first.')
+
+  return before === 'shared'
+    ? t('These notes are shared, so they can’t be empty. Stop sharing them instead.')
+    : t('These notes are published, so they can’t be empty. Unpublish them instead.')
+}
+
+export const invalidText = (code: string, message: string): Result<never> =>
+  fail('invalid', code, message, { fields: { markdown: [message] } })

@@ -1,0 +1,210 @@
+import { expect, it } from 'vitest'
+import { setEmailsPerDay } from '#domains/mail/daily-limit'
+import {
+  publishNotes,
+  publishNotesInEditor,
+  saveNotes,
+  saveNotesDraft,
+  shareNotes,
+  stopSharingNotes,
+  unpublishNotes,
+} from '#domains/notes/editing/commands'
+import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
+import { setOwnWantsReminders } from '#domains/people/account/reminder-choice'
+import { setOwnSubscription } from '#domains/people/subscriptions/commands'
+import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { timesIn } from '#tests/integration/support/invited-people'
+import { aSubscriber } from '#tests/integration/support/three-events'
+import { valued } from '#tests/support/community/factories'
+import { aSmallGroup, notesMailTo, readersAfter, takeaway } from './small-group.ts'
+
+// The editor's checkbox “Also email the subscribers who didn't answer the invitation”.
+
+const checked = { addsSubscribers: true }
+const withoutCheckbox = ['ana', 'bo', 'dee', 'wes']
+const everyone = ['ana', 'bo', 'dee', 'uma', 'una', 'wes']
+const twoDays = 2 * 24 * 60
+
+it('adds those who didn’t answer to publishing, after the same ten minutes', async () => {
+  const { write, pending } = await aSmallGroup()
+  expect((await pending())?.offer).toEqual({ unanswered: 2, absent: 2, counts: { guests: 1, others: 1, added: 4 } })
+
+  await write(publishNotesInEditor, checked)
+
+  expect(await pending()).toMatchObject({ guests: 1, others: 3, added: 2, offer: null })
+  expect(await readersAfter(9)).toEqual([])
+  expect(await readersAfter(2)).toEqual(everyone)
+  expect((await notesMailTo('wes')).text).toContain('You were on the waitlist')
+})
+
+it('writes in words that are true whether or not they came, with their own links', async () => {
+  const { write, link, second } = await aSmallGroup()
+  await write(shareNotes, checked)
+  await readersAfter(11)
+
+  for (const name of ['uma', 'una', 'dee', 'wes']) {
+    const { subject, text, html } = await notesMailTo(name)
+    expect(subject).toMatch(/^Notes: /)
+    for (const part of ['Here are the notes from', await link(), takeaway, '/unsubscribe/', `/invitation/${second}`])
+      expect(text, name).toContain(part)
+    expect(text).not.toMatch(/sorry|missed|for coming|\/feedback\//)
+    expect(html).not.toContain('<b>& stall')
+    expect(text.includes('/reminders/'), name).toBe(name !== 'una')
+  }
+})
+
+it('emails an address once, through sharing, requests and publishing', async () => {
+  const { slug, uma, write, pending } = await aSmallGroup()
+  await write(shareNotes, checked)
+  expect(await readersAfter(11)).toEqual(['ana', 'dee', 'uma', 'una', 'wes'])
+  expect(await pending()).toMatchObject({ guests: 0, others: 1, added: 0, offer: null })
+
+  valued(await requestNotesAsMember(uma, slug))
+  await write(saveNotes, checked)
+  await write(publishNotesInEditor, checked)
+
+  expect(await readersAfter(11)).toEqual(everyone)
+})
+
+it('sends no thank-you to someone who is checked in after getting this email', async () => {
+  const { id, uma, write } = await aSmallGroup()
+  await write(publishNotesInEditor, checked)
+  await readersAfter(11)
+
+  const now = new Date()
+  await db().rsvp.create({
+    data: { id: newId(), eventId: id, personId: uma.id, status: 'going', queuedAt: now, cameAt: now },
+  })
+  await write(saveNotes)
+
+  expect(await readersAfter(11)).toEqual(everyone)
+})
+
+it('gives each their own kind of email if the notes are published while it waits', async () => {
+  const { slug, uma, write, pending } = await aSmallGroup()
+  valued(await requestNotesAsMember(uma, slug))
+  await write(shareNotes, checked)
+
+  await write(publishNotesInEditor)
+
+  expect(await pending()).toMatchObject({ guests: 1, others: 4, added: 1 })
+  expect(await readersAfter(11)).toEqual(everyone)
+  expect((await notesMailTo('uma')).text).toContain('the notes you asked for')
+  expect(await db().notesRequest.findMany({ where: { byOrganizer: true } })).toMatchObject([
+    { email: 'una@example.org' },
+  ])
+})
+
+it('works with a later save, which begins another ten minutes, but not after 30 days', async () => {
+  const { id, write, pending } = await aSmallGroup()
+  await write(publishNotes)
+  expect(await readersAfter(0)).toEqual(withoutCheckbox)
+
+  await db().event.update({ where: { id }, data: timesIn(-31) })
+  expect((await pending())?.offer).toBeNull()
+  await write(saveNotes, checked)
+  expect(await readersAfter(11)).toEqual(withoutCheckbox)
+
+  await db().event.update({ where: { id }, data: timesIn(-29) })
+  expect((await pending())?.offer).toMatchObject({ unanswered: 2, absent: 0 })
+  await write(saveNotes, checked)
+  expect(await readersAfter(9)).toEqual(withoutCheckbox)
+  expect(await readersAfter(2)).toEqual(everyone)
+})
+
+it('waits for the event’s end', async () => {
+  const { id, write } = await aSmallGroup()
+  await db().event.update({ where: { id }, data: timesIn(0) })
+  await write(shareNotes, checked)
+
+  expect(await readersAfter(30)).toEqual([])
+  expect(await readersAfter(31)).toEqual(['ana', 'dee', 'uma', 'una', 'wes'])
+})
+
+it('means those at the press, and not someone who is invited later', async () => {
+  const { id, write, pending } = await aSmallGroup()
+  await write(publishNotesInEditor, checked)
+
+  const { email } = await aSubscriber('late')
+  await db().invitation.create({ data: { eventId: id, email } })
+  await write(saveNotes)
+
+  expect(await readersAfter(11)).toEqual(everyone)
+  expect((await pending())?.offer).toMatchObject({ unanswered: 1 })
+})
+
+it('is forgotten by saving a draft, by Stop sharing and by unpublishing', async () => {
+  const { id, olga, write } = await aSmallGroup()
+  await write(saveNotesDraft, checked)
+  await write(shareNotes, checked)
+  valued(await stopSharingNotes(olga, id))
+  await write(publishNotesInEditor, checked)
+  valued(await unpublishNotes(olga, id, null))
+
+  await write(publishNotes)
+
+  expect(await readersAfter(11)).toEqual(withoutCheckbox)
+})
+
+type Group = Awaited<ReturnType<typeof aSmallGroup>>
+
+const refusals: [string, (group: Group) => Promise<unknown>][] = [
+  ['has unsubscribed', ({ uma }) => setOwnSubscription(uma, 'off')],
+  ['has turned thank-yous off', ({ uma }) => setOwnWantsReminders(uma, false)],
+  [
+    'has stopped the series',
+    ({ uma, seriesId }) => db().stoppedSeries.create({ data: { seriesId, email: uma.email } }),
+  ],
+  ['is blocked', ({ uma }) => db().person.update({ where: { id: uma.id }, data: { removedAt: new Date() } })],
+]
+
+it.each(refusals)('neither counts nor emails someone who %s', async (_way, refuse) => {
+  const group = await aSmallGroup()
+  await group.write(publishNotesInEditor, checked)
+
+  await refuse(group)
+
+  expect(await group.pending()).toMatchObject({ added: 1, offer: null })
+  expect(await readersAfter(11)).toEqual(['ana', 'bo', 'dee', 'una', 'wes'])
+  expect(await group.pending()).toMatchObject({ added: 0, offer: null })
+})
+
+it.each(['event', 'site'])('is not offered, and sends nothing, if thank-yous are off for the %s', async (owner) => {
+  const { id, write, pending } = await aSmallGroup()
+  await write(shareNotes, checked)
+
+  const data = { mutedReminders: ['thanks'] }
+  await (owner === 'site' ? db().site.updateMany({ data }) : db().event.update({ where: { id }, data }))
+
+  expect(await readersAfter(11)).toEqual([])
+  expect((await pending())?.offer).toBeNull()
+})
+
+/** The emails to Dee, Uma and Una wait for the daily limit. Ana and Wes have an RSVP, so theirs don't. */
+async function atTheDailyLimit() {
+  const group = await aSmallGroup()
+  valued(await setEmailsPerDay(group.olga, 10))
+  await group.write(shareNotes, checked)
+  expect(await readersAfter(11)).toEqual(['ana', 'wes'])
+
+  return group
+}
+
+it('waits for the daily limit, and then leaves out someone who has unsubscribed meanwhile', async () => {
+  const { uma } = await atTheDailyLimit()
+
+  valued(await setOwnSubscription(uma, 'off'))
+
+  expect(await readersAfter(twoDays)).toEqual(['ana', 'dee', 'una', 'wes'])
+})
+
+it('drops what waits for the daily limit when sharing stops, also if it begins again', async () => {
+  const { id, olga, write, pending } = await atTheDailyLimit()
+
+  valued(await stopSharingNotes(olga, id))
+  await write(shareNotes)
+
+  expect(await readersAfter(twoDays)).toEqual(['ana', 'wes'])
+  expect((await pending())?.offer).toMatchObject({ unanswered: 2, absent: 1 })
+})

@@ -1,0 +1,76 @@
+import fc from 'fast-check'
+import { publishNotesInEditor, type saveNotes, shareNotes, stopSharingNotes } from '#domains/notes/editing/commands'
+import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
+import { getNotes } from '#domains/notes/queries'
+import { visitor } from '#lib/auth/actor'
+import { ok } from '#lib/result'
+import { Breach } from '#tests/season/breach'
+import { meetingOf } from '#tests/season/meetings'
+import { inOrder, type Plan } from '#tests/season/plan'
+import { atLatest, type Scene, step } from '#tests/season/step'
+import { come, rsvpToNext, stepAbout } from '#tests/season/steps-empty-seat'
+import { addLine } from '#tests/season/steps-notes'
+import { announce } from '#tests/season/steps-organizer'
+import { moveServer } from '#tests/season/steps-restore'
+import * as time from '#tests/season/steps-time'
+import { organizerName } from '#tests/season/users'
+import { names } from '#tests/season/world'
+import { valued } from '#tests/support/community/factories'
+
+const [guest, asker] = names
+
+/** The organizer adds a takeaway, which emails quote, and presses a button. */
+async function press({ world, event }: Scene, button: typeof saveNotes, audience: 'shared' | 'published') {
+  const user = world.users.find(({ name }) => name === organizerName)
+  if (!user) throw new Error('There is no organizer.')
+  valued(await addLine({ world, user, event }, button, 'Takeaway: '))
+
+  const meeting = meetingOf(world, event)
+  for (const word of meeting.saved) meeting[audience].add(word)
+  return ok(null)
+}
+
+const share = step('The organizer shares the notes of EVENT by link', {}, (scene) => press(scene, shareNotes, 'shared'))
+
+const shareWithSubscribers = step('The organizer shares the notes of EVENT, also with subscribers', {}, (scene) =>
+  press(scene, (actor, id, input) => shareNotes(actor, id, { ...input, addsSubscribers: true }), 'shared'),
+)
+
+const stopSharing = step('The organizer stops sharing the notes of EVENT', {}, ({ world, event }) =>
+  stopSharingNotes(world.organizer, event.id),
+)
+
+const publish = step('The organizer publishes the notes of EVENT in the editor', {}, (scene) =>
+  press(scene, publishNotesInEditor, 'published'),
+)
+
+const expectLink = (works: boolean) =>
+  stepAbout(guest, 'PERSON opens the link in the thank-you for EVENT', async ({ person, event }) => {
+    const key = /\?key=([\w.-]+)/.exec(person.inbox.find(({ kind }) => kind === 'event-thanks')?.text ?? '')?.[1]
+    if (!key || ((await getNotes(visitor, event.slug, key)) !== null) !== works)
+      throw new Breach('A shared link works until sharing stops, and again once the notes are published', `${key}`)
+    return ok(null)
+  })
+
+/** One guest has a seat, one asks for the notes, and the others don't answer. The notes are shared twice, then published. */
+export const sharedNotesPlans: fc.Arbitrary<Plan> = fc.record({
+  settings: fc.constant({ mode: 'in-person', repeat: 'weekly', capacity: 3 }),
+  titles: fc.constant({ series: 'Coffee Chat #1', single: 'Picnic' }),
+  steps: inOrder(
+    announce,
+    rsvpToNext(guest),
+    time.joinOpens,
+    time.meetingStarts,
+    atLatest(
+      inOrder(
+        come(guest),
+        time.meetingEnds,
+        stepAbout(asker, 'PERSON asks for the notes of EVENT', ({ person, event }) =>
+          requestNotesAsMember(person, event.slug),
+        ),
+        ...[share, time.wait, moveServer, expectLink(true), stopSharing, expectLink(false)],
+        ...[shareWithSubscribers, time.wait, expectLink(false), publish, time.wait, expectLink(true)],
+      ),
+    ),
+  ),
+})
