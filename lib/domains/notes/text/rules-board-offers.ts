@@ -1,4 +1,5 @@
 import { isTooLong, isTooSlowToParse } from '#lib/markdown/limits'
+import { normalizeForMatching } from '#lib/text/find-in-markdown'
 import type { BoardNotes } from './rules.ts'
 import { makeTopicFinder, type SoughtTopic } from './rules-find-in-notes.ts'
 import {
@@ -8,7 +9,6 @@ import {
   missingBoardItems,
   withMissingItems,
 } from './rules-missing-board-items.ts'
-import { normalizeForMatching } from './rules-text-matching.ts'
 
 // Which of the board's items that the notes lack are new, and which were left out by an editor.
 

@@ -1,3 +1,4 @@
+import { makeTextInNotesTest, normalizeForMatching, withoutMarker } from '#lib/text/find-in-markdown'
 import type { DraftTopic } from './rules.ts'
 import {
   type HeadingKind,
@@ -6,36 +7,8 @@ import {
   structuralHeading,
   writtenHeadingsOf,
 } from './rules-headings.ts'
-import { normalizeForMatching } from './rules-text-matching.ts'
 
 // Finds a board's texts and topics in notes that people have edited.
-
-/** Normalizes a Markdown line and strips its heading or list marker. */
-const withoutMarker = (line: string) =>
-  normalizeForMatching(line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, ''))
-
-const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
-
-/**
- * Returns a function that tells whether a board item's text is in the notes. The text counts only if it has punctuation
- * or a line's start or end on both sides, so it is not just part of a longer phrase. A text of one or two words must
- * also start its line, since it could easily appear by chance.
- */
-export function makeTextInNotesTest(markdown: string): (text: string) => boolean {
-  const lines = `\n${markdown
-    .split('\n')
-    .flatMap((line) => [withoutMarker(line), normalizeForMatching(line)])
-    .join('\n')}\n`
-  return (text) => {
-    const words = normalizeForMatching(text)
-    const isShort = words.trim().split(' ').length <= 2
-    for (let at = lines.indexOf(words); at >= 0; at = lines.indexOf(words, at + 1)) {
-      const [before, after] = [lines[at - 1], lines[at + words.length]]
-      if ((isShort ? before === '\n' : !isWord(before)) && !isWord(after)) return true
-    }
-    return false
-  }
-}
 
 /** A section's line indexes: `from` is its heading, `next` the next heading, `to` the end of its subsections. */
 type Section = { title: string; level: number; from: number; next: number; to: number; isBoardTopic: boolean }

@@ -1,3 +1,4 @@
+import { makeTextInNotesTest } from '#lib/text/find-in-markdown'
 import {
   type BoardNotes,
   buildNotesDraftMarkdown,
@@ -9,7 +10,6 @@ import {
 import {
   findTopLevelSection,
   hasHeading,
-  makeTextInNotesTest,
   makeTopicFinder,
   type SoughtTopic,
   sectionsIn,

@@ -1,25 +1,4 @@
-import { spacedWord } from '#lib/text/unicode'
-
-/** Matches a word or one punctuation character. In writing systems without spaces, each character is a token. */
-const token = new RegExp(`${spacedWord}|\\S`, 'gu')
-
-/**
- * Normalizes a text to space-separated tokens, with a space at each end. Drops case, escapes, emphasis and
- * percent-encoding, so that a board's text and its Markdown in the draft notes compare equal.
- */
-export function normalizeForMatching(text: string): string {
-  const decoded = text.replace(/%([2-7][0-9a-f])/gi, (_, code: string) =>
-    String.fromCharCode(Number.parseInt(code, 16)),
-  )
-  return [
-    '',
-    ...(decoded
-      .replace(/[\\*_`<>]/g, '')
-      .toLowerCase()
-      .match(token) ?? []),
-    '',
-  ].join(' ')
-}
+import { normalizeForMatching } from '#lib/text/find-in-markdown'
 
 /** A text to look for. It doesn't count inside those of `sparedIn`: see `search_phrases` in prisma/sql/search-words.sql. */
 export type Phrase = string | { text: string; sparedIn: readonly string[] }
