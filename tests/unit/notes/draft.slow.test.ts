@@ -146,6 +146,40 @@ describe('the draft of the notes', () => {
     ])
   })
 
+  describe('with 280 long topics that were not reached', () => {
+    const notes = [1, 2, 3].map((at) => ({ kind: 'note' as const, text: `Descale ${at}` }))
+    const waiting = (lines: DraftTopic['lines'] = []) =>
+      Array.from({ length: 280 }, (_, at) =>
+        aTopic({ title: `Q${at} ${'about our work '.repeat(9)}`, votes: at, lines }),
+      )
+
+    it.each([
+      ['nothing', []],
+      ['a note', [{ kind: 'note', text: 'Later' }]],
+      ['a decision', [{ kind: 'decision', text: 'Later' }]],
+    ] as const)('leaves off those with the fewest votes, and says so, if each has %s', (_, lines) => {
+      const markdown = buildNotesDraftMarkdown([aTopic({ discussedOrder: 1, lines: notes }), ...waiting(lines)])
+
+      expect(markdown.match(/Descale \d|Q279|Q100|Q0|more than fits/g)?.join()).toBe(
+        'Descale 1,Descale 2,Descale 3,Q279,Q100,more than fits',
+      )
+      expect(markdown.length).toBeLessThan(36_100)
+    })
+
+    it('keeps one that has a note, even with the fewest votes', () => {
+      expect(buildNotesDraftMarkdown([...waiting(), aTopic({ votes: 0, lines: notes })])).toContain('Descale 3')
+    })
+
+    it('uses all the room for notes if these alone are too long', () => {
+      const lines = Array.from({ length: 200 }, () => ({ kind: 'note' as const, text: 'Descale '.repeat(30) }))
+      const left = waiting([{ kind: 'decision', text: 'Later' }])
+      const markdown = buildNotesDraftMarkdown([aTopic({ discussedOrder: 1, lines }), ...left])
+
+      expect(markdown).not.toContain('Not reached')
+      expect(markdown.length).toBeGreaterThan(35_000)
+    })
+  })
+
   it('is empty without topics', () => {
     expect(buildNotesDraftMarkdown([])).toBe('')
   })

@@ -211,21 +211,36 @@ function largestCountThat(fits: (count: number) => boolean, most: number): numbe
   return low
 }
 
-/** A long draft loses the details of undiscussed topics, then all details, then its last plain notes, and only then its end. */
+/** Keeps the first `count` undiscussed topics without items, and all that have some. */
+function withFirstEmptyTopics({ reached, left }: SplitTopics, count: number): SplitTopics {
+  let seen = 0
+  return { reached, left: left.filter(({ lines }) => lines.length > 0 || seen++ < count) }
+}
+
+/**
+ * A long draft loses the details of undiscussed topics, then all details, then the last undiscussed topics without items,
+ * then its last plain notes, and only then its end.
+ */
 function blocksWithin(longest: number, whole: SplitTopics, blocksOf: (topics: SplitTopics) => string[]): string[] {
-  const fits = (blocks: readonly string[]) => blocks.join('\n\n').length + 2 <= longest
+  const fits = (topics: SplitTopics) => blocksOf(topics).join('\n\n').length + 2 <= longest
   const bare = { reached: withoutQuestions(whole.reached), left: withoutQuestions(whole.left) }
-  for (const topics of [whole, { ...whole, left: bare.left }, bare]) {
-    const blocks = blocksOf(topics)
-    if (fits(blocks)) return blocks
-  }
+  const complete = [whole, { ...whole, left: bare.left }, bare].find(fits)
+  if (complete) return blocksOf(complete)
 
-  const withNotes = (count: number) => blocksOf(withFirstNotes(bare, count))
-  if (!fits(withNotes(0))) return truncateBlocks(withNotes(0), longest)
+  const { reached, left } = bare
+  const shortenings: ((count: number) => SplitTopics)[] = [
+    (count) => withFirstEmptyTopics(bare, count),
+    (count) => withFirstEmptyTopics(withFirstNotes(bare, count), 0),
+    // If dropping every plain note isn't enough, undiscussed topics go with their items, and the notes get that room.
+    (count) => ({ reached, left: left.slice(0, count) }),
+    (count) => withFirstNotes({ reached, left: [] }, count),
+  ]
+  const shorten = shortenings.find((one) => fits(one(0)))
+  if (!shorten) return truncateBlocks(blocksOf(withFirstNotes(bare, 0)), longest)
 
-  const notes = [...bare.reached, ...bare.left].flatMap(({ lines }) => lines.filter(isPlainNote))
-  const kept = largestCountThat((count) => fits(withNotes(count)), notes.length)
-  return [...withNotes(kept), truncationNotice()]
+  const itemCount = [...reached, ...left].reduce((sum, { lines }) => sum + 1 + lines.length, 0)
+  const kept = largestCountThat((count) => fits(shorten(count)), itemCount)
+  return [...blocksOf(shorten(kept)), truncationNotice()]
 }
 
 /**
