@@ -16,7 +16,7 @@ const preparation = inOrder(
   board.vote(writer, 1),
 )
 
-/** The favorite gets a takeaway and is parked. Closing finishes the second topic. */
+/** The favorite gets a takeaway and is parked. Closing finishes the second topic. A published takeaway is rewritten. */
 const discussion = (name: string, takeaway: string, rating: number) =>
   inOrder(
     board.command(organizerName, { type: 'set-phase', phase: 'discussing' }),
@@ -26,8 +26,11 @@ const discussion = (name: string, takeaway: string, rating: number) =>
     board.skipTopic,
     board.command(organizerName, { type: 'set-phase', phase: 'closed' }),
     board.rate(name, rating),
+    board.command(name, { type: 'set-takeaway', text: 'Guess less' }),
     board.publishDraft,
     board.expectAllTaken,
+    board.command(name, { type: 'set-takeaway', text: 'Measure first' }),
+    board.expectRewritten('Guess less', 'Measure first'),
   )
 
 const rehearsal = inOrder(

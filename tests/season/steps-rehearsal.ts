@@ -1,6 +1,9 @@
 import { deepStrictEqual } from 'node:assert'
 import { publishNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
+import { getNotesForEditor } from '#domains/notes/queries'
+import { newOffersOf } from '#domains/notes/text/rules-board-offers'
+import { textOfMissingItem } from '#domains/notes/text/rules-missing-board-items'
 import { db } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import { listen, type Order, send } from '#tests/season/boards'
@@ -82,6 +85,16 @@ export const expectAllTaken = stepOf(organizerName, 'has taken the whole board i
   deepStrictEqual(new Set(takenIds), new Set(items.map(({ id }) => id)))
   return ok(null)
 })
+
+/** The editor offers the new words of a rewritten line, and warns of the old ones. */
+export const expectRewritten = (old: string, text: string) =>
+  stepOf(organizerName, `is offered “${text}” for “${old}”`, async ({ world, event }) => {
+    const { notes, missing, hiddenWords } = valued(await getNotesForEditor(world.organizer, event.id))
+
+    deepStrictEqual(newOffersOf(notes?.markdown ?? '', missing).map(textOfMissingItem), [text])
+    deepStrictEqual(hiddenWords, [old])
+    return ok(null)
+  })
 
 export const unpublish = stepOf(organizerName, 'unpublishes the notes', ({ world, event }) => {
   meetingOf(world, event).published.clear()

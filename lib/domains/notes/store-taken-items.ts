@@ -1,7 +1,7 @@
-import type { BoardNotes } from '#domains/notes/text/rules'
+import type { BoardNotes, DraftLine } from '#domains/notes/text/rules'
 import { type BoardOffer, boardOffersOf, idsOfItemsIn } from '#domains/notes/text/rules-board-offers'
 import type { Tx } from '#lib/db/client'
-import { readBoardNotes } from './store.ts'
+import { readBoardNotes, readTakenBackEntries } from './store.ts'
 
 // The notes remember which of the board's items they have taken, so that what an editor has cut isn't offered as new.
 
@@ -14,7 +14,19 @@ export async function readBoardOffers(
 ): Promise<BoardOffer[]> {
   const [notes] = await tx.$queryRaw<{ ids: string[] }[]>`
     SELECT notes_taken_ids(n)::text[] AS "ids" FROM "Notes" n WHERE "eventId" = ${eventId}::uuid`
-  return boardOffersOf(markdown, board, new Set(notes?.ids))
+  return boardOffersOf(markdown, await withEarlierTexts(tx, eventId, board), new Set(notes?.ids))
+}
+
+async function withEarlierTexts(tx: Tx, eventId: string, { topics, closing }: BoardNotes): Promise<BoardNotes> {
+  const entries = Map.groupBy(await readTakenBackEntries(tx, eventId), ({ lineId }) => lineId)
+  const complete = (line: DraftLine) => {
+    const earlier = entries.get(line.id)?.map(({ text }) => text)
+    return earlier ? { ...line, earlier } : line
+  }
+  return {
+    topics: topics.map((topic) => ({ ...topic, lines: topic.lines.map(complete) })),
+    closing: closing.map(complete),
+  }
 }
 
 /** Adds to the list, and ignores ids that the board doesn't have. */
@@ -30,9 +42,13 @@ export async function markItemsTaken(tx: Tx, eventId: string, ids: readonly stri
      WHERE "eventId" = ${eventId}::uuid`
 }
 
-export async function markItemsInTextTaken(tx: Tx, eventId: string, markdown: string): Promise<void> {
+export async function readIdsOfItemsIn(tx: Tx, eventId: string, markdown: string): Promise<string[]> {
   const board = await readBoardNotes(tx, eventId)
-  await markItemsTaken(tx, eventId, board ? idsOfItemsIn(markdown, board) : [])
+  return board ? idsOfItemsIn(markdown, await withEarlierTexts(tx, eventId, board)) : []
+}
+
+export async function markItemsInTextTaken(tx: Tx, eventId: string, markdown: string): Promise<void> {
+  await markItemsTaken(tx, eventId, await readIdsOfItemsIn(tx, eventId, markdown))
 }
 
 /** Gives a list to notes without one, such as an export's, so that what their boards get from now on is new. */

@@ -7,6 +7,8 @@ import type { Tx } from '#lib/db/client'
 import type { NotesRequest, Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
 import type { Rendered } from '#lib/markdown/render'
+import { hasWordsOf } from '#lib/text/find-in-markdown'
+import { parseTakenBackEntry, type TakenBackEntry } from '#lib/text/taken-back-entries'
 import { filterPhrasesQuotedInNotes, type NotesEvent, type NotesExtras, type NotesStatus } from './view.ts'
 
 const eventColumns = {
@@ -181,14 +183,34 @@ export async function readModeratorHiddenTexts(tx: Tx, eventId: string): Promise
   return [...phrases, ...(await readParticipantNames(tx, where)).values()]
 }
 
-/** The takeaways that their authors took back, unless the board has the same sentence again. */
-export async function readTakenBackTexts(tx: Tx, eventId: string): Promise<string[]> {
+export async function readTakenBackEntries(tx: Tx, eventId: string): Promise<TakenBackEntry[]> {
   const notes = await tx.notes.findUnique({ where: { eventId }, select: { takenBack: true } })
-  if (!notes?.takenBack.length) return []
+  return [...new Set(notes?.takenBack)].map(parseTakenBackEntry)
+}
 
-  const where = { boardId: eventId, removed: false, text: { in: notes.takenBack } }
+/** What authors took back or replaced on the board. */
+export async function readTakenBackTexts(tx: Tx, eventId: string): Promise<Phrase[]> {
+  const entries = await readTakenBackEntries(tx, eventId)
+  if (entries.length === 0) return []
+
+  const removed = entries.flatMap(({ lineId, text }) => (lineId ? [] : text))
+  const where = { boardId: eventId, removed: false, text: { in: removed } }
   const onBoard = await tx.line.findMany({ where, select: { text: true } })
-  return [...new Set(notes.takenBack)].filter((text) => !onBoard.some((line) => line.text === text))
+  const stillRemoved = removed.filter((text) => !onBoard.some((line) => line.text === text))
+  return [...stillRemoved, ...(await readReplacedPhrases(tx, eventId, entries))]
+}
+
+/** The old words of rewritten lines, unless the line still has them. Like hidden texts, they are spared in visible ones. */
+async function readReplacedPhrases(tx: Tx, eventId: string, entries: readonly TakenBackEntry[]): Promise<Phrase[]> {
+  const ids = entries.flatMap(({ lineId }) => lineId ?? [])
+  const lines = await tx.line.findMany({ where: { boardId: eventId, id: { in: ids }, hidden: false, removed: false } })
+  const texts = entries
+    .filter(({ lineId, text }) => lineId && !lines.some((line) => line.id === lineId && hasWordsOf(line.text, text)))
+    .map(({ text }) => text)
+
+  const [{ phrases }] = await tx.$queryRaw<[{ phrases: Phrase[] }]>`
+    SELECT search_phrases(${eventId}::uuid, ${texts}::text[]) AS "phrases"`
+  return phrases
 }
 
 /** A text that was taken back is kept only while the notes quote it. The caller must hold the lock on the notes. */
@@ -197,9 +219,9 @@ export async function deleteUnquotedTakenBackTexts(tx: Tx, eventId: string): Pro
   const notes = await tx.notes.findFirst({ where, select: { tree: true, takenBack: true, fromBoard: true } })
   if (!notes) return
 
-  const takenBack = notes.fromBoard
-    ? []
-    : filterPhrasesQuotedInNotes(notes.tree as unknown as Root, [...new Set(notes.takenBack)])
+  const isQuoted = (entry: string) =>
+    filterPhrasesQuotedInNotes(notes.tree as unknown as Root, [parseTakenBackEntry(entry).text]).length > 0
+  const takenBack = notes.fromBoard ? [] : [...new Set(notes.takenBack)].filter(isQuoted)
   await tx.notes.updateMany({ where, data: { takenBack } })
 }
 

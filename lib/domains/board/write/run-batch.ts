@@ -13,7 +13,7 @@ import {
   readQuorumParticipants,
   tryLockBoard,
 } from '#domains/board/store/read'
-import { saveTakenBackTexts } from '#domains/board/store/taken-back'
+import { saveRewrittenLines, saveTakenBackTexts } from '#domains/board/store/taken-back'
 import { saveBoard } from '#domains/board/store/write'
 import { lockEvent } from '#domains/events/store'
 import { createBoardIfMissing } from '#domains/site/store-create-board'
@@ -130,6 +130,7 @@ async function saveCommandBatch(
 
   await saveBoard(tx, boardId, before, board, entries)
   await saveTakenBackTexts(tx, boardId, before, entries)
+  await saveRewrittenLines(tx, boardId, before, board)
   if (entries.some(({ type }) => type === 'start-over')) await clearRehearsalNotes(tx, boardId)
 
   for (const { personId, act, what } of auditEntries)

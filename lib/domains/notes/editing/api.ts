@@ -28,7 +28,7 @@ export const readNotes = operation({
       hiddenWords: z
         .array(z.string())
         .describe(
-          'Texts that a moderator has hidden on the board, and takeaways that were taken back, if they are still in the notes.',
+          'Texts that a moderator has hidden on the board, takeaways that were taken back, and words that their author has replaced, if they are still in the notes.',
         ),
     }),
   },

@@ -1,6 +1,6 @@
 import { lockUpcomingEvents } from '#domains/events/store'
 import * as store from '#domains/notes/store'
-import { markItemsInTextTaken } from '#domains/notes/store-taken-items'
+import { markItemsInTextTaken, markItemsTaken, readIdsOfItemsIn } from '#domains/notes/store-taken-items'
 import { checkMayPublishNotes } from '#domains/notes/text/rules'
 import { createVersions, saveVersion } from '#domains/site/store-text-versions'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
@@ -18,10 +18,13 @@ export async function updateNotesWithHistory(
   change: store.NotesChange & { text: Rendered },
   authorId: string | null,
 ): Promise<boolean> {
+  // The old text counts too: it can be older than the list, or than an item with the same words.
+  // Read before the update, which deletes the old words of rewritten lines that the new text lacks.
+  await store.lockNotes(tx, eventId)
+  const takenIds = await readIdsOfItemsIn(tx, eventId, `${before.markdown}\n${change.text.markdown}`)
   if (!(await store.updateNotes(tx, eventId, before.revision, change))) return false
 
-  // The old text counts too: it can be older than the list, or than an item with the same words.
-  await markItemsInTextTaken(tx, eventId, `${before.markdown}\n${change.text.markdown}`)
+  await markItemsTaken(tx, eventId, takenIds)
 
   const after = { markdown: change.text.markdown, revision: before.revision + 1, updatedAt: change.now }
   await saveVersion(tx, versionOwnerOf(eventId), before, null)

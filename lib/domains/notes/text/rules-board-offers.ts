@@ -29,16 +29,18 @@ export function idsOfItemsIn(markdown: string, board: BoardNotes): string[] {
     .flatMap(({ topic, line }) => (line ? (line.id ?? []) : idsOfTopic(topic)))
 }
 
+const textsOf = ({ lines }: SoughtTopic) => lines.flatMap(({ text, earlier = [] }) => [text, ...earlier])
+
 /** Gives the taken topics their clues. A text that two topics have, such as "Agreed", is a clue to neither. */
 function topicsWithClues({ topics }: BoardNotes, taken: ReadonlySet<string>): SoughtTopic[] {
   const boardTitles = topics.map(({ title }) => normalizeForMatching(title))
-  const allTexts = topics.flatMap(({ lines }) => [...new Set(lines.map(({ text }) => normalizeForMatching(text)))])
+  const allTexts = topics.flatMap((topic) => [...new Set(textsOf(topic).map(normalizeForMatching))])
   const counts = new Map<string, number>()
   for (const text of allTexts) counts.set(text, (counts.get(text) ?? 0) + 1)
   const isClue = (text: string) => counts.get(normalizeForMatching(text)) === 1
 
   return topics.map((topic) => {
-    const texts = topic.lines.map(({ text }) => text).filter(isClue)
+    const texts = textsOf(topic).filter(isClue)
     return taken.has(topic.id ?? '') ? { ...topic, clues: { texts, boardTitles } } : topic
   })
 }

@@ -99,6 +99,6 @@ export function makeTopicFinder(lines: readonly string[]): (topic: SoughtTopic) 
     if (byTitle || !clues) return byTitle
 
     custom ??= customSectionsOf(lines, sections)
-    return custom.find((one) => !clues.boardTitles.includes(one.title) && clues.texts.some(one.has))
+    return custom.find((one) => !clues.boardTitles.includes(one.title) && clues.texts.some((text) => one.has(text)))
   }
 }

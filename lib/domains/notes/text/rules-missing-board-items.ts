@@ -24,7 +24,9 @@ export const textOfMissingItem = ({ topic, line }: MissingItem): string => line?
 export function makeItemInNotesTest(markdown: string): (item: MissingItem) => boolean {
   const has = makeTextInNotesTest(markdown)
   const find = makeTopicFinder(markdown.split('\n'))
-  return (item) => has(textOfMissingItem(item)) || (item.topic !== null && !item.line && find(item.topic) !== undefined)
+  return (item) =>
+    has(textOfMissingItem(item), item.line?.earlier) ||
+    (item.topic !== null && !item.line && find(item.topic) !== undefined)
 }
 
 /** A board's items in the order of the draft. Those of one topic share the object `topic`. */

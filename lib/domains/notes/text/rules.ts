@@ -16,6 +16,8 @@ export type DraftLine = {
   id?: string
   kind: 'note' | 'takeaway' | 'decision' | 'action' | 'link'
   text: string
+  /** What it said before its author changed it, as far as the notes still have that. */
+  earlier?: readonly string[]
   owner?: string
   due?: string
 }
