@@ -1,4 +1,5 @@
 import { isTooLong, isTooSlowToParse } from '#lib/markdown/limits'
+import { normalizeForMatching } from '#lib/text/find-in-markdown'
 import type { BoardNotes } from './rules.ts'
 import { makeTopicFinder, type SoughtTopic } from './rules-find-in-notes.ts'
 import {
@@ -8,7 +9,6 @@ import {
   missingBoardItems,
   withMissingItems,
 } from './rules-missing-board-items.ts'
-import { normalizeForMatching } from './rules-text-matching.ts'
 
 // Which of the board's items that the notes lack are new, and which were left out by an editor.
 
@@ -29,16 +29,18 @@ export function idsOfItemsIn(markdown: string, board: BoardNotes): string[] {
     .flatMap(({ topic, line }) => (line ? (line.id ?? []) : idsOfTopic(topic)))
 }
 
+const textsOf = ({ lines }: SoughtTopic) => lines.flatMap(({ text, earlier = [] }) => [text, ...earlier])
+
 /** Gives the taken topics their clues. A text that two topics have, such as "Agreed", is a clue to neither. */
 function topicsWithClues({ topics }: BoardNotes, taken: ReadonlySet<string>): SoughtTopic[] {
   const boardTitles = topics.map(({ title }) => normalizeForMatching(title))
-  const allTexts = topics.flatMap(({ lines }) => [...new Set(lines.map(({ text }) => normalizeForMatching(text)))])
+  const allTexts = topics.flatMap((topic) => [...new Set(textsOf(topic).map(normalizeForMatching))])
   const counts = new Map<string, number>()
   for (const text of allTexts) counts.set(text, (counts.get(text) ?? 0) + 1)
   const isClue = (text: string) => counts.get(normalizeForMatching(text)) === 1
 
   return topics.map((topic) => {
-    const texts = topic.lines.map(({ text }) => text).filter(isClue)
+    const texts = textsOf(topic).filter(isClue)
     return taken.has(topic.id ?? '') ? { ...topic, clues: { texts, boardTitles } } : topic
   })
 }
