@@ -366,6 +366,12 @@ describe('notes that are shared by link', () => {
     },
   )
 
+  test('are shown to organizers at the same addresses', async () => {
+    const told = telling(await answersFrom(site, world, 'organizer', addresses), secret)
+
+    expect(told).toEqual(expect.arrayContaining([paths.notes(shared.slug), `/api/search?q=${searchWord}`]))
+  })
+
   test('open with their key, on a page that is not indexed, cached or previewed, and sends no referrer', async () => {
     const page = await fetch(site.base + link)
     const html = await page.text()
@@ -388,7 +394,7 @@ describe('notes that are shared by link', () => {
     const tried = [pathname, `${link.slice(0, -9)}AAAAAAAAA`, ...elsewhere.map((address) => address + search)]
     const sent = await answersFrom(site, world, 'visitor', tried)
 
-    expect(sent.map(({ outcome }) => outcome)).toEqual(['404', '404', '404', '404', 'no-such-notes'])
+    expect(sent.map(({ outcome }) => outcome)).toEqual(['404', '404', '404', '404', 'no-notes'])
     expect(telling(sent, /quokkashared/)).toEqual([])
   })
 

@@ -75,7 +75,7 @@ export type NotesForEditor = {
   /** The link to shared notes. Null unless the viewer may publish. */
   sharedUrl: string | null
   mayPublish: boolean
-  /** Texts that were hidden or taken back on the board, but are still in the notes. Editors are asked to remove them. */
+  /** Texts that were hidden, changed or taken back on the board, but are still in the notes. Editors are asked to remove them. */
   hiddenWords: string[]
   /** Items of the closed board that are missing from the saved notes. */
   missing: BoardOffer[]

@@ -92,7 +92,7 @@ async function trySaving(eventId: string, intent: keyof typeof commands, values:
   return saved.ok ? null : saved.failure
 }
 
-/** Stops once, and shows the warning, if a quote was hidden or taken back while the editor was open. */
+/** Stops once, and shows the warning, if a quote was hidden, changed or taken back while the editor was open. */
 async function checkEditorWasWarned(
   eventId: string,
   intent: 'publish' | 'share',
@@ -108,8 +108,8 @@ async function checkEditorWasWarned(
     'conflict',
     'quote-withdrawn',
     intent === 'share'
-      ? t('Not shared yet: something in these notes was just hidden or taken back. See the warning above.')
-      : t('Not published yet: something in these notes was just hidden or taken back. See the warning above.'),
+      ? t('Not shared yet: something in these notes was just hidden, changed or taken back. See the warning above.')
+      : t('Not published yet: something in these notes was just hidden, changed or taken back. See the warning above.'),
   )
 }
 

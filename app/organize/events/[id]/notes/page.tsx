@@ -121,7 +121,7 @@ export default async function EditNotesPage({
         <Notice
           tone="warning"
           title={t(
-            'These notes quote something that was hidden or taken back on the board. Remove it here, too, then save.',
+            'These notes quote something that was hidden, changed or taken back on the board. Remove it here, too, then save.',
           )}
           className="mb-8"
         >
