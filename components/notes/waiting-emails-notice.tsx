@@ -41,7 +41,7 @@ export function WaitingEmailsNotice({ event, notes, thanks, hourCycle, isOver, s
       <p>
         {isPublished
           ? t('Until then, you can save corrections. Unpublishing stops the emails.')
-          : t('Until then, you can save corrections. If you stop sharing, they aren’t sent.')}
+          : t('Until then, you can save corrections. If you stop sharing, no emails go out.')}
       </p>
       {waitsForEnd && isPublished ? (
         <p>{t('Someone who asks for the notes now gets them at {time}.', { time })}</p>

@@ -39,7 +39,7 @@ function confirmationOf(done: unknown, membersOnly: boolean): string | null {
     published: membersOnly
       ? t('Published. All members can read them now.')
       : t('Published. Everyone can read them now.'),
-    shared: t('Shared. The link is below.'),
+    shared: t('Shared by link.'),
     unshared: t('Sharing has stopped. The link no longer works.'),
     'taken-back': t('Unpublished. Only their editors can see them now.'),
   }
