@@ -10,10 +10,10 @@ import { useHydrated } from './use-hydrated.ts'
 const normalizeForSearch = (text: string): string => fold(text).replaceAll(/[_/\s]+/g, ' ')
 
 /**
- * An autocomplete option. `value` goes into the field, and `words` is shown below it. The search also covers `words`
- * and `aliases`. An alias is shown only when it matches the typed text.
+ * An autocomplete option. `value` goes into the field. The list shows it, or `label` instead, above `words`. The search
+ * also covers `words` and `aliases`. An alias is shown only when it matches the typed text.
  */
-export type Suggestion = { value: string; words: string; aliases?: string[] }
+export type Suggestion = { value: string; label?: string; words: string; aliases?: string[] }
 
 const matchingAlias = ({ aliases = [] }: Suggestion, typed: string) =>
   aliases.find((alias) => normalizeForSearch(` ${alias}`).includes(` ${normalizeForSearch(typed).trim()}`))
@@ -70,7 +70,7 @@ export function AutocompleteInput({ options, defaultValue, required, ...field }:
                     {(option: Suggestion) => (
                       <Autocomplete.Item key={option.value} value={option} className="popup-item">
                         <span>
-                          {option.value.replaceAll('_', ' ')}
+                          {option.label ?? option.value.replaceAll('_', ' ')}
                           {option.words ? (
                             <span className="block text-fine text-muted">
                               {(typed && matchingAlias(option, typed)) || option.words}

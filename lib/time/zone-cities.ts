@@ -1,3 +1,5 @@
+import { fold } from '#lib/text/unicode'
+
 // The current names of zones that browsers and Node still list under a former name.
 const formerZones: Readonly<Record<string, string>> = {
   'Africa/Asmera': 'Africa/Asmara',
@@ -32,7 +34,15 @@ export function currentZoneName(timeZone: string): string {
   return formerZones[timeZone] ?? timeZone
 }
 
-/** The city in a zone's current name: "Berlin" for "Europe/Berlin", "Kyiv" for "Europe/Kiev". "UTC" stays "UTC". */
+// Not translated: names. Those of zones are ASCII, so they lack these accents.
+const accentedCities = `Araguaína, Asunción, Bahía Banderas, Belém, Bogotá, Büsingen, Cancún, Chișinău, Ciudad Juárez,
+  Córdoba, Cuiabá, Curaçao, Eirunepé, El Aaiún, Galápagos, Lomé, Maceió, Mahé, Mazatlán, Mérida, Nouméa, Réunion,
+  Reykjavík, Río Gallegos, Santarém, São Paulo, São Tomé, St Barthélemy, Tiranë, Tucumán, Ürümqi, Zürich`
+
+const accentedCityByFolded = new Map(accentedCities.split(/,\s+/).map((city) => [fold(city), city]))
+
+/** The city in a zone's current name: "Kyiv" for "Europe/Kiev", "Bogotá" for "America/Bogota". "UTC" stays "UTC". */
 export function cityOfTimeZone(timeZone: string): string {
-  return currentZoneName(timeZone).split('/').at(-1)?.replaceAll('_', ' ') ?? timeZone
+  const city = currentZoneName(timeZone).split('/').at(-1)?.replaceAll('_', ' ') ?? timeZone
+  return accentedCityByFolded.get(fold(city)) ?? city
 }

@@ -18,7 +18,7 @@ export function isTimeZone(zone: string): boolean {
 }
 
 /** A time zone in a form's list: its name, and other search terms, such as cities and old names. */
-export type ZoneOption = { value: string; words: string; aliases?: string[] }
+export type ZoneOption = { value: string; label?: string; words: string; aliases?: string[] }
 
 const normalizeName = (text: string) =>
   fold(text)
@@ -48,7 +48,10 @@ export function zoneOptions(): ZoneOption[] {
   const zones = timeZonesNames.filter((name) => name.includes('/') && supported.has(name))
   cachedOptions = [...new Set(['UTC', ...zonePlaces.keys(), ...zones])].map((value) => {
     const aliases = zonePlaces.get(value)
-    return { value, words: value === 'UTC' ? '' : timeZoneSearchTermsOf(value), ...(aliases && { aliases }) }
+    const label = value.split('/').with(-1, cityOfTimeZone(value)).join('/')
+    const hasAccents = /\P{ASCII}/u.test(label)
+    const words = value === 'UTC' ? '' : timeZoneSearchTermsOf(value)
+    return { value, ...(hasAccents && { label }), words, ...(aliases && { aliases }) }
   })
   return cachedOptions
 }

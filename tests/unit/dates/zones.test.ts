@@ -1,7 +1,7 @@
 import { rawTimeZones, timeZonesNames } from '@vvo/tzdb'
 import { expect, it } from 'vitest'
 import { matchesSuggestion } from '#components/ui/autocomplete-input.tsx'
-import { currentZoneName } from '#lib/time/zone-cities'
+import { cityOfTimeZone, currentZoneName } from '#lib/time/zone-cities'
 import { parseTimeZoneInput, timeZone, zoneOptions } from '#lib/time/zone-input'
 import { shortZoneName, zoneName } from '#lib/time/zone-names'
 
@@ -107,4 +107,21 @@ it.each([
   ['America/Toronto', 'Eastern Time', 'ET'],
 ])('gives %s the name of a US zone only if their clocks agree', (zone, long, short) => {
   expect([zoneName(zone), shortZoneName(zone)]).toEqual([long, short])
+})
+
+it.each([
+  ['America/Sao_Paulo', 'São Paulo', 'sao paulo'],
+  ['America/Bogota', 'Bogotá', 'bogota'],
+  ['America/Asuncion', 'Asunción', 'asuncion'],
+  ['America/Argentina/Tucuman', 'Tucumán', 'tucuman'],
+  ['Europe/Chisinau', 'Chișinău', 'chisinau'],
+])('writes the city of %s as %s, and finds it with or without accents', (zone, city, plain) => {
+  const option = zoneOptions().find(({ value }) => value === zone)
+
+  expect(cityOfTimeZone(zone)).toBe(city)
+  expect(option?.label).toContain(`/${city}`)
+  for (const typed of [city, plain]) {
+    expect(parseTimeZoneInput(typed)).toEqual({ zone })
+    expect(option && matchesSuggestion(option, typed)).toBe(true)
+  }
 })
