@@ -9,6 +9,8 @@ type LanguageSettings = {
   hourCycle: 'h12' | 'h23'
   /** What follows a weekday. Node and browsers disagree about that comma. */
   afterWeekday: string
+  /** The first day of a month, if that isn't written "1". `Intl` doesn't know this. */
+  firstOfMonth?: string
   /** The name of its PO file in lib/translation/catalogs. English has none. */
   catalog?: string
   /** Set until a speaker has read the catalog. */
@@ -25,11 +27,19 @@ const settings = {
   'en-AU': { name: 'English (Australia)', hourCycle: 'h12', afterWeekday: ' ' },
   'de-DE': { name: 'Deutsch', hourCycle: 'h23', afterWeekday: ', ', catalog: 'de', isModelTranslated: true },
   'es-ES': { name: 'Español', hourCycle: 'h23', afterWeekday: ', ', catalog: 'es', isModelTranslated: true },
-  'fr-FR': { name: 'Français', hourCycle: 'h23', afterWeekday: ' ', catalog: 'fr', isModelTranslated: true },
+  'fr-FR': {
+    name: 'Français',
+    hourCycle: 'h23',
+    afterWeekday: ' ',
+    firstOfMonth: '1er',
+    catalog: 'fr',
+    isModelTranslated: true,
+  },
   'pt-BR': {
     name: 'Português (Brasil)',
     hourCycle: 'h23',
     afterWeekday: ', ',
+    firstOfMonth: '1º',
     catalog: 'pt_BR',
     isModelTranslated: true,
   },

@@ -20,9 +20,10 @@ function cachedDateFormatter(options: Intl.DateTimeFormatOptions): Intl.DateTime
 function formatWithFixedCommas(local: Date, options: Intl.DateTimeFormatOptions): string {
   const format = cachedDateFormatter(options)
   if (siteLanguage() === 'en-US') return format.format(local)
-  const { afterWeekday } = languages[siteLanguage()]
+  const { afterWeekday, firstOfMonth = '1' } = languages[siteLanguage()]
   return format
     .formatToParts(local)
+    .map((part) => (part.type === 'day' && part.value === '1' ? { ...part, value: firstOfMonth } : part))
     .map(({ value }, index, parts) => (parts[index - 1]?.type === 'weekday' ? afterWeekday : value.replace(',', '')))
     .join('')
 }
@@ -59,7 +60,7 @@ export function dateTileOf(local: Date): { month: string; day: string } {
 
 /** Formats a date as "December 10". */
 export function formatLocalMonthAndDay(local: Date): string {
-  return cachedDateFormatter({ month: 'long', day: 'numeric' }).format(local)
+  return formatWithFixedCommas(local, { month: 'long', day: 'numeric' })
 }
 
 /** Formats a date as "December 10", with its year unless that is the year of `besideDay` (YYYY-MM-DD). */
@@ -70,7 +71,7 @@ export function formatDayBeside(day: string, besideDay: string): string {
 
 /** Formats a date as "Dec 10". */
 export function formatLocalShortMonthAndDay(local: Date): string {
-  return cachedDateFormatter({ month: 'short', day: 'numeric' }).format(local)
+  return formatWithFixedCommas(local, { month: 'short', day: 'numeric' })
 }
 
 /** Formats a date as "April 2026". */

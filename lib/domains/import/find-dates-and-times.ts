@@ -56,7 +56,7 @@ const months = new Map([
   ['sept', 9],
 ])
 const monthName = String.raw`(?<!\p{L})(?<month>${[...months.keys()].join('|')})(?!\p{L})\.?`
-const dayNumber = String.raw`(?<![\d#:])(?<day>\d\d?)(?:st|nd|rd|th|er)?(?![\p{L}\d]|:\d)`
+const dayNumber = String.raw`(?<![\d#:])(?<day>\d\d?)(?:st|nd|rd|th|er|º)?(?![\p{L}\d]|:\d)`
 const yearNumber = String.raw`(?<!\d)(?<year>(?:19|20)\d\d)(?!\d)`
 const patterns = (...sources: string[]) => sources.map((source) => new RegExp(source, 'iu'))
 const germanDay = String.raw`(?<=\b(?:am|vom) )(?<day>\d\d?)\.(?<month>\d\d?)\.(?!\d)`

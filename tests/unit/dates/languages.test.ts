@@ -1,7 +1,8 @@
 import { afterEach, expect, it } from 'vitest'
+import { findDate, findDateWithoutYear } from '#domains/import/find-dates-and-times'
 import { languages, setSiteLanguage, suggestLanguage } from '#lib/language'
 import { formatNumber, joinWithAnd } from '#lib/text/wording'
-import { formatEventTime, formatTimeInput } from '#lib/time/date-format'
+import { formatDay, formatEventTime, formatMonthAndDay, formatTimeInput } from '#lib/time/date-format'
 import { dateTileOf } from '#lib/time/local-format'
 import { localTimeAt } from '#lib/time/zone-rules'
 
@@ -48,4 +49,18 @@ it('names a zone by its city outside the US', () => {
   expect(formatEventTime({ ...event, timeZone: 'Europe/Kyiv' }, 'h23')).toBe(
     'Thursday 14 January, 20:00 – 21:00 (Kyiv)',
   )
+})
+
+it.each([
+  ['pt-BR', 'quinta-feira, 1º de julho de 2027', '1º de julho', '11 de julho'],
+  ['fr-FR', 'jeudi 1er juillet 2027', '1er juillet', '11 juillet'],
+  ['es-ES', 'jueves, 1 de julio de 2027', '1 de julio', '11 de julio'],
+] as const)('writes the first of a month in %s, so that an import can read it', (language, full, first, eleventh) => {
+  setSiteLanguage(language)
+
+  expect(formatDay(new Date('2027-07-01'), 'UTC')).toBe(full)
+  expect(formatMonthAndDay(new Date('2027-07-01'), 'UTC')).toBe(first)
+  expect(formatMonthAndDay(new Date('2027-07-11'), 'UTC')).toBe(eleventh)
+  expect(findDate(full)?.dates).toEqual(['2027-07-01'])
+  expect(findDateWithoutYear(first, 2027)?.dates).toEqual(['2027-07-01'])
 })
