@@ -11,5 +11,15 @@ export function excerptOf(tree: Root, length = 180): string {
   const parts = tree.children.map((node) =>
     node.type === 'element' && /^h[1-6]$/.test(node.tagName) ? '' : textOf(node),
   )
-  return cutAtWord(parts.join(' ').replace(/\s+/g, ' ').trim(), length)
+  const lines = parts.flatMap((part) => part.split('\n')).flatMap((line) => line.replace(/\s+/g, ' ').trim() || [])
+  return cutAtWord(joinLines(lines), length).replace(/ ·…$/, '…')
+}
+
+const finalPunctuation = /[\p{Terminal_Punctuation}…]["'\p{Pi}\p{Pf})]?$/u
+
+/** Lines without punctuation get a dot between them, since they would read as one sentence. */
+function joinLines(lines: readonly string[]): string {
+  return lines
+    .map((line, at) => (at === lines.length - 1 || finalPunctuation.test(line) ? line : `${line} ·`))
+    .join(' ')
 }

@@ -23,6 +23,14 @@ describe('the summary of notes in a list', () => {
     expect(excerptOf(tree('one two three four'), 10)).toBe('one two…')
     expect(excerptOf(tree('One, two, three'), 10)).toBe('One, two…')
   })
+
+  it('keeps lines apart, unless they end in punctuation', () => {
+    expect(excerptOf(tree('Ana runs\nBo reads\n\n- Tea\n  - Green\n- Naps'))).toBe(
+      'Ana runs · Bo reads · Tea · Green · Naps',
+    )
+    expect(excerptOf(tree('We said “no.”\nPlans:\n\n- Tea'))).toBe('We said “no.” Plans: Tea')
+    expect(excerptOf(tree('Ana runs\nBo reads'), 12)).toBe('Ana runs…')
+  })
 })
 
 it('finds text of the board in its notes, including markup and URLs', () => {
