@@ -3,9 +3,12 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { bidiIsolate } from '#components/board/parts/labels-and-formatting.ts'
 import { mayTakeOver } from '#components/board/seat/people.ts'
+import { buttonClass } from '#components/ui/button-class.ts'
 import { cx } from '#components/ui/cx.ts'
+import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { useModeratorIsMissed } from './use-moderator-is-missed.ts'
 
@@ -41,7 +44,21 @@ export function ActingModeratorNotice(): ReactNode {
           {t('Take over')}
         </CommandButton>
       ) : null}
+      {away ? <SignInLink /> : null}
     </div>
+  )
+}
+
+/** The missing moderator may be this viewer, whose session has ended. */
+function SignInLink(): ReactNode {
+  const { slug } = useBoardEvent()
+  const isSignedIn = useBoard(({ viewer }) => viewer.member !== null)
+  if (isSignedIn) return null
+
+  return (
+    <a href={paths.signIn(paths.board(slug))} className={buttonClass({ size: 'small', variant: 'quiet' })}>
+      {t('Sign in')}
+    </a>
   )
 }
 

@@ -54,3 +54,12 @@ it('has no Take over in the Menu while a moderator is here, or for someone who h
   expect(drawn(talking, 'bo', createElement(BoardMenu))).not.toContain('Take over')
   expect(drawn(talking, null, createElement(LongAway, { part: BoardMenu }))).not.toContain('Take over')
 })
+
+it('offers Sign in to everyone who is signed out, and returns to the board', () => {
+  const html = (who: 'ana' | 'bo' | null) => drawn(talking, who, createElement(Away), noon + minutes(6))
+  const link = /href="\/sign-in\?to=%2Fevents%2Fmay%2Fboard"[^>]*>Sign in</
+
+  expect(html(null)).toMatch(link)
+  expect(html('ana')).toMatch(link)
+  expect(html('bo')).not.toContain('Sign in')
+})
