@@ -10,13 +10,16 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import type { MessageView } from '#domains/events/messages/queries'
+import { isolateBidi } from '#domains/mail/render-html-and-text'
 import { forecastSentencesOf, waitingForLimitText } from '#domains/mail/rules-daily-limit'
 import { paths } from '#lib/paths'
+import { formatDayBeside } from '#lib/time/local-format'
 import { zoneName } from '#lib/time/zone-names'
 import { t } from '#lib/translation/t'
 import { LinkedInPost } from './linkedin-post.tsx'
 import { MessageDeliveryStatus } from './message-delivery-status.tsx'
 import { MessageForm } from './message-form.tsx'
+import { audienceLabels } from './message-labels.ts'
 
 type Props = {
   id: string
@@ -106,6 +109,7 @@ export function MessageEditor({
             recipients={saved?.recipients ?? 0}
             forecast={forecast}
             counts={message.counts}
+            lastTimeLabel={lastTimeLabelOf(message)}
             tags={message.tags}
             isNew={!saved}
             hasPools={Boolean(event?.separateSeats || saved?.pool)}
@@ -130,4 +134,13 @@ function messageFormValues({ saved }: MessageView, ids: { id: string; eventId: s
     subject: saved?.subject ?? '',
     markdown: saved?.markdown ?? '',
   }
+}
+
+/** Once an event has begun, "last time" could be taken for that event, so the label names the one that it means. */
+function lastTimeLabelOf({ event, previousEvent }: MessageView): string | null {
+  if (!event || event.startsAt > new Date()) return audienceLabels().last.label
+  if (!previousEvent) return null
+
+  const day = formatDayBeside(previousEvent.date, event.date)
+  return t('People who came last time: {title}, {day}', { title: isolateBidi(previousEvent.title), day })
 }

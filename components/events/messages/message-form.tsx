@@ -22,6 +22,8 @@ type Props = {
   action: FormAction
   values: FormValues
   counts: Record<Audience, number>
+  /** The label of the audience `last`. Null if there was no last time. */
+  lastTimeLabel: string | null
   /** Each tag in use, with the number of recipients who have it. */
   tags: readonly { tag: string; count: number }[]
   isNew: boolean
@@ -39,6 +41,7 @@ export function MessageForm({
   action,
   values,
   counts,
+  lastTimeLabel,
   tags,
   isNew,
   hasPools,
@@ -52,6 +55,7 @@ export function MessageForm({
   })
   // Not translated: a storage key.
   const draftName = isNew ? `new message ${values.eventId}` : `message ${values.id}`
+  const labelOf = (audience: Audience) => (audience === 'last' ? lastTimeLabel : audienceLabels()[audience].label)
   return (
     <form action={submit} className="grid max-w-[46rem] gap-6">
       <UnsavedDraft who={who} name={draftName} answer={state} />
@@ -87,13 +91,13 @@ export function MessageForm({
       <fieldset className="grid gap-3">
         <legend className="field-label mb-2">{t('Who gets it?')}</legend>
         {audiences
-          .filter((each) => values.eventId || each === 'subscribers')
+          .filter((each) => labelOf(each) && (values.eventId || each === 'subscribers'))
           .map((each) => (
             <Checkbox
               key={`${each} ${typed[each]}`}
               scope={scope}
               name={each}
-              label={`${audienceLabels()[each].label} (${formatNumber(counts[each])})`}
+              label={`${labelOf(each)} (${formatNumber(counts[each])})`}
               hint={audienceLabels()[each].hint}
               errors={failure?.fields?.[each]}
               defaultChecked={typed[each] === 'on'}

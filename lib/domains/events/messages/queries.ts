@@ -67,6 +67,7 @@ export type RecipientDelivery = { id: string; recipient: string; status: Deliver
 /** The data for a message's page. `saved` is null until the message is saved for the first time. */
 export type MessageView = {
   event: Event | null
+  previousEvent: store.PreviousEvent | null
   /** The event's time zone, or the site's if there is no event. */
   timeZone: string
   state: MessageState
@@ -117,6 +118,7 @@ export async function getMessage(
   const sendAt = message?.sendAt
   return ok({
     event,
+    previousEvent: event && (await store.findPreviousEvent(event.id)),
     timeZone,
     state,
     waiting,

@@ -38,6 +38,15 @@ const previousAttendeesSql = (eventId: string | null) => Prisma.sql`(
   UNION SELECT r."personId" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
    WHERE e."id" = (SELECT previous_event_id(${eventId}::uuid)) AND r."status" = 'going' AND NOT ${hasCheckIns})`
 
+export type PreviousEvent = { title: string; date: string }
+
+/** The event whose attendees are the audience `last`; null if there is none. */
+export async function findPreviousEvent(eventId: string): Promise<PreviousEvent | null> {
+  const [previous] = await db().$queryRaw<PreviousEvent[]>`
+    SELECT "title", "date" FROM "Event" WHERE "id" = (SELECT previous_event_id(${eventId}::uuid))`
+  return previous ?? null
+}
+
 // SQL for the people in an audience, with duplicates. Someone who unsubscribed is included only if they are a guest of
 // this event.
 const audienceSql = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
