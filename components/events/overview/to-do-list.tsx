@@ -13,6 +13,7 @@ import type { QuietSeries } from '#domains/events/breaks/queries'
 import type { Problem } from '#domains/health/rules'
 import type { ToDo } from '#domains/organize/organizer-to-dos'
 import { paths } from '#lib/paths'
+import { formatDayBeside } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 
 const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: string, href: string]> = {
@@ -47,6 +48,22 @@ const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: st
   ],
 }
 
+function eventNameOf({ title, seriesDay }: ToDo): ReactNode {
+  if (!title) return null
+
+  const day = seriesDay && formatDayBeside(seriesDay, new Date().toISOString())
+  return (
+    <span className="font-normal text-muted">
+      : <bdi>{title}</bdi>
+      {day ? (
+        <>
+          , <span className="whitespace-nowrap">{day}</span>
+        </>
+      ) : null}
+    </span>
+  )
+}
+
 type Props = {
   problems: readonly Problem[]
   lacksDailyCopy: boolean
@@ -68,7 +85,7 @@ export function ToDoList({
   suggestions,
   children,
 }: Props): ReactNode {
-  const rows = toDos.map(({ kind, eventId, title, count }) => [...links[kind](count, eventId ?? ''), title] as const)
+  const rows = toDos.map((toDo) => [...links[toDo.kind](toDo.count, toDo.eventId ?? ''), eventNameOf(toDo)] as const)
   if (suggestions > 0)
     rows.push([
       t('Review {count, plural, one {# suggestion} other {# suggestions}} for the library', { count: suggestions }),
@@ -84,16 +101,12 @@ export function ToDoList({
       ))}
       {rows.length > 0 ? (
         <ul className="divide-y divide-line">
-          {rows.map(([words, href, title]) => (
+          {rows.map(([words, href, eventName]) => (
             <li key={words + href}>
               <TextLink href={href} className="title-link flex items-center justify-between gap-4 py-2.5">
                 <span className="min-w-0 font-semibold wrap-anywhere">
                   {words}
-                  {title ? (
-                    <span className="font-normal text-muted">
-                      : <bdi>{title}</bdi>
-                    </span>
-                  ) : null}
+                  {eventName}
                 </span>
                 <Icon of={ChevronRight} size={18} />
               </TextLink>

@@ -33,13 +33,15 @@ export type ToDo = {
     | 'stopped-webhooks'
   eventId: string | null
   title: string | null
+  /** The event's day (YYYY-MM-DD) if it is a date of a series, whose dates can all have one title. */
+  seriesDay: string | null
   count: number
 }
 
 /**
  * The organizers' to-do list, most urgent first. Of a series, only the next event is to be published, announced or
- * given a moderator. A `notes` item lasts 30 days. `send-notes` is for imported notes that people asked for: they are emailed only once an
- * organizer saves them.
+ * given a moderator. A `notes` item lasts 30 days, or until the notes are published or shared.
+ * `send-notes` is for imported notes that people asked for: they are emailed only once an organizer saves them.
  */
 export async function getToDos(actor: Actor): Promise<ToDo[]> {
   if (!isOrganizer(actor)) return []
@@ -51,7 +53,8 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
         "wantedModerators", event_is_published(e) AS "isPublished" FROM "Event" e
        WHERE NOT event_is_canceled(e) AND "skippedFrom" IS NULL AND "startsAt" > now()
        ORDER BY coalesce("seriesId", "id"), "startsAt")
-    SELECT kind, id AS "eventId", title, count::int FROM (
+    SELECT kind, id AS "eventId", title, count::int,
+      (SELECT e."date" FROM "Event" e WHERE e."id" = waiting.id AND e."seriesId" IS NOT NULL) AS "seriesDay" FROM (
       SELECT 1 AS rank, 'reports' AS kind, NULL::uuid AS id, NULL::text AS title, NULL::timestamptz AS at, count(*)
         FROM "Report" WHERE "closedAt" IS NULL
       UNION ALL SELECT 2, 'approve', e."id", e."title", e."startsAt", count(*) FROM "Event" e JOIN "Rsvp" r ON r."eventId" = e."id"
@@ -63,7 +66,7 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
       UNION ALL SELECT 4, 'offers', NULL, NULL, NULL, count(*) FROM "Offer" WHERE "state" = 'new' AND "confirmedAt" IS NOT NULL
       UNION ALL SELECT 5, 'notes', e."id", e."title", e."startsAt", 1 FROM "Event" e
        WHERE event_is_published(e) AND e."overAt" BETWEEN now() - interval '30 days' AND now()
-         AND NOT EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')
+         AND NOT EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND (n."status" = 'published' OR n."sharedAt" IS NOT NULL))
       UNION ALL SELECT 5, 'send-notes', e."id", e."title", e."startsAt", ${waitingForNotes}
         FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
        WHERE e."id" IN (SELECT "eventId" FROM "NotesRequest" WHERE "sentAt" IS NULL)
@@ -97,7 +100,7 @@ export async function getTopicToDos(actor: Actor, teaser: TopicTeaser): Promise<
 }
 
 async function findTopicToDo(actor: Actor, event: Event, teaser: TopicTeaser): Promise<ToDo | null> {
-  const about = { eventId: event.id, title: event.title }
+  const about = { eventId: event.id, title: event.title, seriesDay: event.seriesId ? event.date : null }
 
   const offer = await getTopicsMessageOffer(actor, event.id, teaser)
   if (offer.ok) return { ...about, kind: 'send-topics', count: offer.value.recipients }

@@ -26,3 +26,17 @@ it.each([
   expect(render(false)).not.toContain(way)
   expect(render(false)).toContain('all caught up')
 })
+
+it('names the day of a series’ date, with its year unless that is this one', () => {
+  const toDos = [`${new Date().getUTCFullYear()}-07-09`, '2020-07-09', null].map(
+    (seriesDay, at) => ({ kind: 'notes', eventId: `${at}`, title: 'Tea', count: 1, seriesDay }) as const,
+  )
+
+  const html = renderToStaticMarkup(<ToDoList {...nothingElse} toDos={toDos} lacksDailyCopy={false} />)
+
+  expect(html.match(/<li>.*?<\/li>/g)?.map((row) => row.replace(/<[^>]*>/g, ''))).toEqual([
+    'Publish the notes: Tea, July 9',
+    'Publish the notes: Tea, July 9, 2020',
+    'Publish the notes: Tea',
+  ])
+})

@@ -97,3 +97,10 @@ it('shows a draft’s missing moderator in the series, but asks to finish the dr
   expect(await moderation()).toMatchObject({ missing: 1 })
   expect(await getToDos(olga)).toMatchObject([{ kind: 'publish', eventId: first }])
 })
+
+it('gives a to-do about a series’ date that day', async () => {
+  const { olga, first } = await aSeries()
+  const { date } = await db().event.findUniqueOrThrow({ where: { id: first } })
+
+  expect(await getToDos(olga)).toMatchObject([{ kind: 'find-moderator', seriesDay: date }])
+})
