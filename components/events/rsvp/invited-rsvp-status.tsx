@@ -31,7 +31,7 @@ export function InvitedRsvpStatus({ state }: { state: NonNullable<InvitationView
 export function DeclinedNotice({ getsNotes, hasRole }: NonNullable<InvitationView['declined']>): ReactNode {
   return (
     <Notice title={t('You can’t make it. Thanks for telling us.')}>
-      {getsNotes ? `${t('We’ll email you the notes.')} ` : ''}
+      {getsNotes ? `${t('If we publish notes, we’ll email them to you.')} ` : ''}
       {hasRole
         ? t('You have a role at this event, so you still get its emails.')
         : t('You’ll get no other email about this event, unless its day or format changes.')}

@@ -44,7 +44,7 @@ test('an invited person gets the topics, can’t make it, and then comes after a
   await page.context().clearCookies()
   await page.goto(linkTo(await awaitMail(request, email, /^The topics so far/), '/invitation/'))
   await main.getByRole('button', { name: 'Can’t make it' }).click()
-  await expect(main).toContainText(/This invitation is for Sue Late.*We’ll email you the notes/)
+  await expect(main).toContainText(/This invitation is for Sue Late.*If we publish notes, we’ll email them to you/)
   expect(await findings()).toEqual([])
   expect(await (await request.get(`/organize/events/${event.id}/guests?show=cant-make-it`)).text()).toMatch(
     /Can’t make it.*Sue Late/,

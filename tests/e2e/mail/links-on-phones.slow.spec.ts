@@ -220,7 +220,7 @@ test('an invitation shows the answer to each press', async ({ page }) => {
   await page.goto(linkOf('event-announced', 'invitation'))
 
   await page.locator('main .button-quiet').tap()
-  await expect(answer).toContainText(inGerman('We’ll email you the notes.'))
+  await expect(answer).toContainText(inGerman('If we publish notes, we’ll email them to you.'))
   await expectInSight(answer)
 
   await press(inGerman('Change my answer'))

@@ -118,6 +118,6 @@ it('promises them after a cancellation only to a subscriber, on the page and in 
     const event = await getEvent(guest, await slugOf(first))
 
     expect(event && (await getMyUndoCancelPreview(guest, event))).toMatchObject({ getsNotes: guest === ana })
-    expect((await mailsTo(guest))[0]?.text.includes('We’ll email you the notes')).toBe(guest === ana)
+    expect((await mailsTo(guest))[0]?.text.includes('If we publish notes, we’ll email them to you')).toBe(guest === ana)
   }
 })

@@ -36,7 +36,8 @@ function recordPromises(world: World, event: StoredEvent, delivered: Evidence['d
   const { promisedNotes } = meetingOf(world, event)
 
   for (const [{ name }, { eventIds, text }] of delivered)
-    if (eventIds.includes(event.id) && text.includes('We’ll email you the notes')) promisedNotes.set(name, world.time)
+    if (eventIds.includes(event.id) && text.includes('If we publish notes, we’ll email them to you'))
+      promisedNotes.set(name, world.time)
   for (const person of world.people) if (hasActiveRsvp(event, person)) promisedNotes.delete(person.name)
 }
 

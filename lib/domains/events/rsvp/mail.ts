@@ -131,7 +131,9 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const isDeclined = guestState(rsvp, rsvp.person) === 'declined'
     const subject = isDeclined ? t('RSVP declined') : t('RSVP canceled')
     const reasonNote = reason ? [{ text: reason }] : []
-    const notesNote = (await getsNotesAfterNo(db(), event.id, to)) ? [{ text: t('We’ll email you the notes.') }] : []
+    const notesNote = (await getsNotesAfterNo(db(), event.id, to))
+      ? [{ text: t('If we publish notes, we’ll email them to you.') }]
+      : []
     const blocks = byDesk
       ? [{ text: organizerCancellationText(isDeclined) }, ...reasonNote, ...roleNote, about, upcomingEventsButton()]
       : [{ text: ownCancellationText({ expired, waited }) }, ...roleNote, ...notesNote, about, undoButton(rsvp, waited)]

@@ -17,7 +17,7 @@ export type UndoView = {
 export function undoCancelPromptTexts(undo: UndoView): { title: string; text: string; button: string } {
   const { from, seat, roles, getsNotes } = undo
   const sentences = [
-    ...(getsNotes ? [t('We’ll email you the notes.')] : []),
+    ...(getsNotes ? [t('If we publish notes, we’ll email them to you.')] : []),
     undoOfferText(undo),
     ...(roles.length > 0 ? [t('You’ll be {tasks} again.', { tasks: rolesPhrase(roles) })] : []),
   ]
