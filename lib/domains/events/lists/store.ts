@@ -286,7 +286,7 @@ export async function readEventById(id: string): Promise<EventPageView | null> {
 export type NextEventScope = {
   /** The id of an event. The dates of its series come first. */
   sameSeriesAs?: string | undefined
-  /** The id of the event that just took place. It is left out, even if it was held early, as are events that have started. */
+  /** The id of the event that just took place. It is left out, even if it was held early. */
   after?: string
 }
 
@@ -297,10 +297,10 @@ export async function listNextEvents(
   limit: number,
 ): Promise<EventPageView[]> {
   const seriesFirst = sameSeriesAs ? Prisma.sql`event_shares_series(e, ${sameSeriesAs}::uuid) DESC,` : Prisma.empty
-  const isLater = after ? Prisma.sql`AND e."id" <> ${after}::uuid AND e."startsAt" > clock_timestamp()` : Prisma.empty
+  const isOther = after ? Prisma.sql`AND e."id" <> ${after}::uuid` : Prisma.empty
   // The limit is part of the text, so that the prepared plan knows it.
   const found = await db().$queryRaw<PageRow[]>`
-    ${prepared} SELECT ${pageColumns(personId)} WHERE event_is_published_and_upcoming(e, clock_timestamp()) ${isLater}
+    ${prepared} SELECT ${pageColumns(personId)} WHERE event_is_published_and_upcoming(e, clock_timestamp()) ${isOther}
      ORDER BY ${seriesFirst} e."startsAt", e."id" LIMIT ${Prisma.raw(String(limit))}`
   return found.map(toEventPageView)
 }

@@ -11,7 +11,7 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { makeSeatCookie } from '#lib/auth/seat-cookie'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { aMember, anEvent, day, fromNow, valued } from '#tests/support/community/factories'
+import { aMember, anEvent, day, fromNow, hour, valued } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
 
 const past = { startsAt: fromNow(-2 * day), endsAt: fromNow(-day) }
@@ -120,4 +120,14 @@ it('offers a board’s reader a seat in its own series, and never at its own eve
     next: { slug: next.slug },
     nextSeat: { label: 'Save a seat for March 12' },
   })
+})
+
+it('leads from an old board to the event that is in progress', async () => {
+  const held = await anEvent(past)
+  const running = await anEvent({ startsAt: fromNow(-hour), endsAt: fromNow(hour) })
+  await anEvent()
+
+  const { next } = await loadNextForBoard(visitor, null, { id: held.id, series: null }, 'h12')
+
+  expect(next?.slug).toBe(running.slug)
 })
