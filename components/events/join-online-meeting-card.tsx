@@ -86,7 +86,7 @@ export function JoinOnlineMeetingCard({
 }
 
 function LinksWhenUnableToJoin({ token, link, isOutsider }: Pick<Props, 'token' | 'link' | 'isOutsider'>): ReactNode {
-  const { barrier, slug, opensAt, timeZone, readerZone, hasAddress, hasNotes } = link
+  const { barrier, slug, opensAt, timeZone, readerZone, hasAddress, hasNotes, notesAreComing } = link
   if (barrier === 'early')
     return (
       <>
@@ -108,7 +108,7 @@ function LinksWhenUnableToJoin({ token, link, isOutsider }: Pick<Props, 'token' 
   if (barrier === 'over' && hasNotes) return <ButtonLink href={paths.notes(slug)}>{t('Read the notes')}</ButtonLink>
   return (
     <>
-      {barrier === 'over' ? <p>{t('Notes aren’t up yet. You’ll find them on the event’s page.')}</p> : null}
+      {notesAreComing ? <p>{t('Notes aren’t up yet. You’ll find them on the event’s page.')}</p> : null}
       <ButtonLink href={paths.event(slug)}>{t('Event details')}</ButtonLink>
     </>
   )

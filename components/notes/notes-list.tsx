@@ -4,7 +4,6 @@ import { EventCover } from '#components/events/event-cover.tsx'
 import { SmallEventCard } from '#components/events/small-event-card.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { missingNotesText } from '#domains/events/view'
 import { topicInNotesPath } from '#domains/notes/topics/view'
 import { type ListedMeeting, type MeetingDetails, splitLatestFromRest } from '#domains/notes/view-list'
 import { paths } from '#lib/paths'
@@ -108,20 +107,24 @@ function MeetingInFull({ meeting, details, heading }: MeetingProps & { details: 
 }
 
 function MeetingWithoutNotes({ meeting, heading }: MeetingProps): ReactNode {
+  const instead = insteadOfNotes(meeting)
+
   return (
     <SmallEventCard event={meeting.covered} status={meeting.status}>
       <MeetingTitle meeting={meeting} heading={heading} />
       <p className="fact text-muted">
-        <time dateTime={meeting.startsAt.toISOString()}>{dayOf(meeting)}</time> · <InsteadOfNotes meeting={meeting} />
+        <time dateTime={meeting.startsAt.toISOString()}>{dayOf(meeting)}</time>
+        {instead ? <> · {instead}</> : null}
       </p>
     </SmallEventCard>
   )
 }
 
-function InsteadOfNotes({ meeting }: { meeting: ListedMeeting }): ReactNode {
+function insteadOfNotes(meeting: ListedMeeting): ReactNode {
   if (meeting.status === 'cancelled') return <DraftOrCanceledBadge status={meeting.status} />
+  if (meeting.hasNotesOnBoard) return <BoardNotesLink slug={meeting.slug} />
 
-  return meeting.hasNotesOnBoard ? <BoardNotesLink slug={meeting.slug} /> : missingNotesText(meeting, new Date())
+  return meeting.notesAreComing ? t('Notes aren’t up yet.') : null
 }
 
 /** `relative` keeps it clickable over the title's link, which covers the whole card or row. */

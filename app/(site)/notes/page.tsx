@@ -41,7 +41,7 @@ export default async function AllNotesPage({ searchParams }: PageProps<'/notes'>
             </ButtonLink>
           }
         >
-          {t('No notes yet. We’ll post them after the next event.')}
+          {t('No notes yet.')}
         </EmptyState>
       )}
       {page > 1 || hasOlder ? <OlderAndNewerLinks page={page} hasOlder={hasOlder} /> : null}

@@ -23,6 +23,7 @@ import { ClosingRound } from './closing-round.tsx'
 import { RatingResult, RatingScale, useMayRate } from './event-rating.tsx'
 import { NextEventCard } from './next-event-card.tsx'
 import { NextSeatOffer } from './next-seat-offer.tsx'
+import { offersNotesByEmail } from './offers-notes.ts'
 import { TimeSpent } from './time-spent.tsx'
 import { TopicGroup } from './topic-group.tsx'
 
@@ -43,7 +44,8 @@ function useClosedState(): { isEarly: boolean; offersFollowUp: boolean } {
 
 /** The closed board: the closing round, and beside it the summary. `children` offers the notes by email. */
 export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode {
-  const { next, nextSeat } = useBoardEvent()
+  const event = useBoardEvent()
+  const { next, nextSeat } = event
   const { isEarly, offersFollowUp } = useClosedState()
   const cancelled = useBoard(({ view }) => view.cancelled)
   return (
@@ -52,7 +54,7 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
       <ClosingRound
         offersFollowUp={offersFollowUp}
         seatOffer={offersFollowUp && nextSeat ? <NextSeatOffer {...nextSeat} /> : null}
-        notesOffer={offersFollowUp ? children : null}
+        notesOffer={offersFollowUp && offersNotesByEmail(event) ? children : null}
       />
       <div className="closed-side">
         <TimeSpent />
@@ -132,11 +134,10 @@ function NotesButtons(): ReactNode {
 
 /** Says when the notes will be up: in the bar, unless a guest's rating needs the room there. */
 function NotesStatus({ place }: { place: 'bar' | 'side' }): ReactNode {
-  const { hasNotes } = useBoardEvent()
-  const { practice } = useBoardLive()
+  const { notesAreComing } = useBoardEvent()
   const { writesNotes = false, organizer = false } = useBoard(({ viewer }) => viewer)
   const isAtSide = useMayRate() && !writesNotes
-  if (hasNotes || practice || isAtSide !== (place === 'side')) return null
+  if (!notesAreComing || isAtSide !== (place === 'side')) return null
 
   return <p className="bar-hint">{draftStatusText(writesNotes, organizer)}</p>
 }

@@ -18,6 +18,7 @@ export type BoardEvent = {
   /** False if the event has a date but no time of day. */
   hasTime: boolean
   hasNotes: boolean
+  notesAreComing?: boolean
   isDraft?: boolean
   /** The words on the button to the RSVP form, such as “Save a seat”. Null once RSVPs are closed. */
   seatOffer?: string | null

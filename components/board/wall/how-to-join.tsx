@@ -1,6 +1,7 @@
 'use client'
 
 import { type CSSProperties, Fragment, type ReactNode } from 'react'
+import { offersNotesByEmail } from '#components/board/closing/offers-notes.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { withoutUrlScheme } from '#components/board/parts/labels-and-formatting.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
@@ -20,11 +21,12 @@ export const useIsOnline = (): boolean => useBoard(({ meeting }) => meeting?.mod
 
 /**
  * Shows the board's URL and, unless the event is online, its QR code. Both open the board at `table`. Once the board is
- * closed, they lead to the notes.
+ * closed, they lead to the notes, if it offers them.
  */
 export function HowToJoin({ address, table }: { address: string; table?: number | undefined }): ReactNode {
   const closed = useBoard(({ view }) => view.stage === 'closed')
   const shut = useBoard(({ view, rests }) => rests || view.cancelled || (view.locked && !closed))
+  const offersNotes = useBoard(({ meeting }) => closed && meeting !== null && offersNotesByEmail(meeting))
   const online = useIsOnline()
   if (shut) return null
   const target = table ? `${address}?table=${table}` : address
@@ -44,7 +46,7 @@ export function HowToJoin({ address, table }: { address: string; table?: number 
           className="wall-qr"
         />
       )}
-      <p>{closed ? t('Get the notes and invitations by email') : invitation}</p>
+      <p>{offersNotes ? t('Get the notes and invitations by email') : invitation}</p>
       <strong className="wall-address" style={style}>
         {parts.map((part, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: parts can repeat, and their order does not change

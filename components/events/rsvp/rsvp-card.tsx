@@ -17,8 +17,7 @@ import type { EventRole } from '#domains/events/roles/rules'
 import { type UndoView, undoCancelPromptTexts } from '#domains/events/rsvp/view-undo-cancellation'
 import { isActiveRsvp, isEndedByOrganizer } from '#domains/events/rules-guest-state'
 import { offersWaitlist, seatOfferLabel, waitsForFreeSeats } from '#domains/events/seats-and-waitlist/view'
-import type { NameChoice } from '#domains/events/view'
-import { type EventPageView, missingNotesText } from '#domains/events/view'
+import type { EventPageView, NameChoice } from '#domains/events/view'
 import type { Draft, SentForm } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -355,7 +354,7 @@ function RsvpsClosed({ event, board, over }: { event: EventPageView; board: Boar
     )
   return (
     <div className="grid justify-items-start gap-4">
-      {event.hasNotes || hasNotesOnBoard(event, board) ? null : <p>{missingNotesText(event, new Date())}</p>}
+      {event.notesAreComing && !hasNotesOnBoard(event, board) ? <p>{t('Notes aren’t up yet.')}</p> : null}
       <UpcomingEventsLink />
     </div>
   )

@@ -4,7 +4,6 @@ import { perLanguage } from '#lib/language'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { withoutPictures } from '#lib/markdown/without-pictures'
 import type { PagePosition } from '#lib/paging'
-import { dayMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import type { RsvpState } from './rules-guest-state.ts'
 import { placeWithoutMapLink } from './rules-map-link.ts'
@@ -58,6 +57,8 @@ export type EventPageView = EventView & {
   questions: Question[]
   rsvpsClosed: boolean
   moderates: boolean
+  /** Whether pages may promise the notes. prisma/sql/notes-coming.sql decides. */
+  notesAreComing: boolean
   /** The event's series, and whether the viewer is one of its regulars. Null for a single event. */
   series: { id: string; regular: boolean } | null
 }
@@ -69,12 +70,6 @@ export function isPast(event: { overAt: string | Date }, now: Date): boolean {
 /** Whether the notes are the event's only page: it is over, wasn't canceled, and has published notes. */
 export function notesReplaceEventPage(event: Pick<EventView, 'status' | 'overAt' | 'hasNotes'>, now: Date): boolean {
   return event.status === 'published' && event.hasNotes && isPast(event, now)
-}
-
-/** The message for a past event without notes. After 30 days, it no longer says "yet". */
-export function missingNotesText(event: { overAt: string | Date }, now: Date): string {
-  const days = (now.getTime() - new Date(event.overAt).getTime()) / dayMs
-  return days > 30 ? t('There are no notes from this event.') : t('Notes aren’t up yet.')
 }
 
 /** An event's mode as lowercase text, for a list of facts. */
@@ -144,6 +139,7 @@ export function toPublicEvent(event: EventPageView): PublicEvent {
     questions: _questions,
     rsvpsClosed: _closed,
     moderates: _moderates,
+    notesAreComing: _coming,
     series: _series,
     ...view
   } = event

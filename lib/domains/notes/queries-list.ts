@@ -77,12 +77,12 @@ async function listMeetingRows(tx: Tx, range: MeetingsRange): Promise<MeetingRow
                'title', t."title", 'slug', t."slug", 'firstBlock', t."firstBlock", 'lastBlock', t."lastBlock") ORDER BY t."position"), '[]')
         FROM "NotesTopic" t WHERE t."eventId" = m."id" AND m."hasNotes") AS "topics", (
       SELECT json_build_object('title', e."title", 'cover', ${coverJson}, 'generatedCover', ${generatedCoverJson})
-        FROM "Event" e WHERE e."id" = m."id") AS "covered", NOT m."hasNotes" AND EXISTS (
+        FROM "Event" e WHERE e."id" = m."id") AS "covered", notes_are_coming(m."id") AS "notesAreComing", NOT m."hasNotes" AND EXISTS (
       SELECT FROM "Board" b JOIN "Topic" t ON t."boardId" = b."id"
        WHERE b."id" = m."id" AND b."stage" = 'closed'
          AND t."status" NOT IN ('merged', 'removed') AND NOT t."hidden" AND NOT t."takenBack") AS "hasNotesOnBoard"
       FROM (
-        SELECT e."id", e."slug", e."title", e."status"::text AS "status", e."startsAt", e."overAt", e."timeZone", left(e."date", 4) AS "year",
+        SELECT e."id", e."slug", e."title", e."status"::text AS "status", e."startsAt", e."timeZone", left(e."date", 4) AS "year",
                n."eventId" IS NOT NULL AS "hasNotes", e."id" IN (${latestWithNotes}) AS "isInFull"
           FROM "Event" e LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published'
          WHERE ${isListed}

@@ -27,10 +27,11 @@ type Meeting = {
   title: string
   status: EventStatus
   startsAt: Date
-  overAt: Date
   timeZone: string
   year: string
   hasNotes: boolean
+  /** Whether pages may promise the notes. prisma/sql/notes-coming.sql decides. */
+  notesAreComing: boolean
   /** Whether no notes are published, and the board is closed and has topics. */
   hasNotesOnBoard: boolean
   covered: EventWithCover

@@ -10,7 +10,6 @@ import { notesOn } from '#tests/integration/support/mentions'
 import { statementsOf } from '#tests/integration/support/statements'
 import { anEvent, day, fromNow } from '#tests/support/community/factories'
 
-const noNotes = '· There are no notes from this event.'
 const raft = '## Raft\n\n- Terms\n\n### Takeaways\n\n- Keep a log.\n- Second\n\n## Paxos\n\n## Key takeaways\n\n- All'
 
 function withoutNotesOn(date: string, change: object = {}) {
@@ -39,7 +38,7 @@ it('shows the latest three notes with their first takeaways, and a row for each 
 
   const html = await shownPage(1)
   expect(wordsOf(html)).toEqual([
-    ...['Tea of 2024-06-01', 'June 1, 2024', noNotes],
+    ...['Tea of 2024-06-01', 'June 1, 2024'],
     ...['Chat of 2024-05-01', 'May 1, 2024', '· 14 came', 'Raft', 'Keep a log.', 'Paxos'],
     ...['Chat of 2024-04-01', 'April 1, 2024', '· 14 came', 'Only words.'],
     ...['Chat of 2024-03-01', 'March 1, 2024', '· 14 came', 'Clocks', 'They drift.'],
@@ -59,7 +58,7 @@ it('quotes the first published note of a topic without a takeaway, and marks onl
   expect(asText(await exported())['public/events.md']).toContain('Clocks — They drift.')
 
   await db().notes.updateMany({ data: { status: 'draft' } })
-  expect(wordsOf(await shownPage(1))).toEqual(['Chat of 2024-05-01', 'May 1, 2024', noNotes])
+  expect(wordsOf(await shownPage(1))).toEqual(['Chat of 2024-05-01', 'May 1, 2024'])
 })
 
 it.each([
@@ -110,7 +109,7 @@ it('gives the latest four events a card with a cover if none has notes', async (
 
   const html = await shownPage(1)
   expect(html.match(/<img/g)).toHaveLength(4)
-  expect(wordsOf(html).slice(-4)).toEqual([noNotes, 'Earlier in 2024', 'Tea of 2024-01-01', 'Jan 1'])
+  expect(wordsOf(html).slice(-4)).toEqual(['February 1, 2024', 'Earlier in 2024', 'Tea of 2024-01-01', 'Jan 1'])
 })
 
 it('quotes the latest notes below three cards, and gives the other events without notes a row', async () => {
@@ -120,8 +119,8 @@ it('quotes the latest notes below three cards, and gives the other events withou
   await withoutNotesOn('2023-11-01')
 
   expect(wordsOf(await shownPage(1))).toEqual([
-    ...['Tea of 2024-07-01', 'July 1, 2024', noNotes, 'Tea of 2024-06-01', 'June 1, 2024', noNotes],
-    ...['Tea of 2024-05-01', 'May 1, 2024', noNotes],
+    ...['Tea of 2024-07-01', 'July 1, 2024', 'Tea of 2024-06-01', 'June 1, 2024'],
+    ...['Tea of 2024-05-01', 'May 1, 2024'],
     ...['Chat of 2024-01-01', 'January 1, 2024', 'Raft', 'Keep a log.', 'Paxos'],
     ...['Chat of 2023-12-01', 'December 1, 2023', 'Older words.'],
     ...['2024', 'Tea of 2024-04-01', 'Apr 1', 'Tea of 2024-03-01', 'Mar 1', 'Tea of 2024-02-01', 'Feb 1'],

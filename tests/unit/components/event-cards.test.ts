@@ -9,7 +9,7 @@ import { NextEvent } from '#components/events/next-event.tsx'
 import { placeName } from '#components/events/place-name.ts'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
 import type { TopicsAndGuests } from '#domains/board/queries-topics-and-guests'
-import { type EventView, missingNotesText } from '#domains/events/view'
+import type { EventView } from '#domains/events/view'
 import type { SiteView } from '#domains/site/view'
 import { inLanguage } from '#lib/translation/catalogs'
 import { giveTranslations } from '#tests/support/translation/give-translations'
@@ -143,11 +143,6 @@ it('sets the name of the place apart in a language that has no comma before “o
 
 it('names a place without its address on a card', () => {
   expect(placeName({ mode: 'hybrid', place: 'Roasters, 1 Pine St' })).toBe('Roasters, or online')
-})
-
-it('promises notes for a month', () => {
-  const after = (days: number) => missingNotesText(anEvent(), new Date(Date.parse(anEvent().endsAt) + days * day))
-  expect([after(29), after(31)]).toEqual(['Notes aren’t up yet.', 'There are no notes from this event.'])
 })
 
 it('shows only the event’s own time until the reader’s zone is known', () => {

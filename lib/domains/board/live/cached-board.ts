@@ -20,7 +20,7 @@ export class CachedBoard {
   /**
    * @param onState - called with each later state
    * @param onStatus - called when the event was canceled, restored, published or withdrawn
-   * @param onMeeting - called when the event's title or time changed, or its notes were published
+   * @param onMeeting - called when the event's title or time changed, or the state of its notes
    */
   constructor(
     boardId: Id,

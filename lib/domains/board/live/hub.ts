@@ -156,7 +156,7 @@ export class Hub {
 
     try {
       const rows = await this.#presence.touch(boardIds)
-      for (const { boardId, version, status, revision, hasNotes, overAt, awayMs, inRoom } of rows) {
+      for (const { boardId, version, status, revision, hasNotes, notesAreComing, overAt, awayMs, inRoom } of rows) {
         const room = this.#rooms.get(boardId)
         if (!room) continue
 
@@ -166,7 +166,8 @@ export class Hub {
 
         const { live } = room
         const hasOtherEnd = live.meeting?.hasNotes !== hasNotes || Date.parse(live.meeting.overAt ?? '') !== +overAt
-        if (live.status !== status || live.revision !== revision || hasOtherEnd) room.noteVersion(null)
+        const hasOtherDraft = live.meeting?.notesAreComing !== notesAreComing
+        if (live.status !== status || live.revision !== revision || hasOtherEnd || hasOtherDraft) room.noteVersion(null)
         else room.hideEarlyVotesIfStarted()
       }
     } catch (error) {

@@ -187,6 +187,8 @@ export type Meeting = {
   offsets?: ZoneOffsets
   /** The meeting's notes are published. */
   hasNotes?: boolean
+  /** Whether pages may promise the notes. prisma/sql/notes-coming.sql decides. */
+  notesAreComing?: boolean
   /** The event isn't published yet, so only organizers can open the board. */
   isDraft?: boolean
   mode?: 'in-person' | 'online' | 'hybrid'

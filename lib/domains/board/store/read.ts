@@ -124,7 +124,7 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null
       'revision', e."revision",
       'meeting', json_build_object('title', e."title", 'startsAt', e."startsAt", 'endsAt', e."endsAt", 'overAt', e."overAt",
         'hasTime', e."startTime" IS NOT NULL, 'timeZone', e."timeZone", 'mode', e."mode", 'hasNotes', ${hasNotes},
-        'isDraft', NOT event_is_public(e)),
+        'notesAreComing', notes_are_coming(e."id"), 'isDraft', NOT event_is_public(e)),
       'own', ${jsonObjectSql(boardColumns.own, {}, 'b')},
       'settings', ${jsonObjectSql(boardColumns.settings, PRIVACY, 'b')},
       'parts', ${jsonObjectSql(boardColumns.parts, {}, 'b')},
@@ -285,6 +285,7 @@ export type PresenceRow = {
   status: EventStatus
   revision: number
   hasNotes: boolean
+  notesAreComing: boolean
   overAt: Date
   seen: [participantId: Id, agoMs: number][]
   /** As `readQuorumParticipants`, except for those who have only just connected. */
@@ -311,7 +312,7 @@ export async function recordPresence(
       WHERE p."boardId" = here."boardId" AND p."id" = here."id"
     )
     SELECT b."id" AS "boardId", b."version", e."status"::text AS "status", e."revision", ${hasNotes} AS "hasNotes",
-      e."overAt", ${awayMs} AS "awayMs", coalesce(
+      notes_are_coming(e."id") AS "notesAreComing", e."overAt", ${awayMs} AS "awayMs", coalesce(
       (SELECT json_agg(json_build_array(p."id",
           round(extract(epoch FROM clock_timestamp() - p."seenAt") * 1000)::int))
         FROM "Participant" p WHERE p."boardId" = b."id" AND p."removedAt" IS NULL

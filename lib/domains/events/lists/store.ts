@@ -61,6 +61,7 @@ type PageRow = ViewRow & {
   questionList: unknown
   mine_answers: Answer[]
   moderates: boolean
+  notesAreComing: boolean
   seriesId: string | null
   regular: boolean
 }
@@ -103,6 +104,7 @@ const pageColumns = (
     THEN (SELECT count(*)::int FROM "Rsvp" q WHERE ${isAheadOnWaitlist}) END AS "place_in_queue",
   coalesce(${rsvpsUntil} <= clock_timestamp(), false) AS "rsvpsClosed",
   EXISTS (SELECT 1 FROM "EventModerator" m WHERE m."eventId" = e."id" AND m."personId" = ${personId}::uuid) AS "moderates",
+  notes_are_coming(e."id") AS "notesAreComing",
   e."seriesId", EXISTS (SELECT 1 FROM "SeriesRegular" g
     WHERE g."seriesId" = e."seriesId" AND g."personId" = ${personId}::uuid) AS "regular"
   FROM "Event" e LEFT JOIN "Rsvp" mine ON mine."eventId" = e."id" AND mine."personId" = ${personId}::uuid`
@@ -138,7 +140,7 @@ function eventViewOfRow(row: ViewRow): EventView {
 }
 
 function toEventPageView(row: PageRow): EventPageView {
-  const { summary, summaryTree, cancelReason, rsvpsClosed, moderates, mine, seriesId, regular } = row
+  const { summary, summaryTree, cancelReason, rsvpsClosed, moderates, notesAreComing, mine, seriesId, regular } = row
   return {
     ...eventViewOfRow(row),
     summary,
@@ -147,6 +149,7 @@ function toEventPageView(row: PageRow): EventPageView {
     questions: questionsOf(row).filter(({ withdrawn }) => !withdrawn),
     rsvpsClosed,
     moderates,
+    notesAreComing,
     series: seriesId === null ? null : { id: seriesId, regular },
     mine: mine && {
       state: mine,

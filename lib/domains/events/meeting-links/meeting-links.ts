@@ -102,6 +102,7 @@ export type JoinView = Joiner & {
   /** Instructions besides the link, such as a passcode. Empty until the meeting opens. */
   details: string
   hasNotes: boolean
+  notesAreComing: boolean
 }
 
 /** What the page of a personal link shows; null if the link is not valid. Changes nothing. */
@@ -126,6 +127,7 @@ export async function getMeetingLinkPageData(actor: Actor, text: string): Promis
     hasAddress: event.joinUrl !== null,
     details: barrier === null || barrier === 'no-address' ? joinDetailsOf(event) : '',
     hasNotes: event.notes?.status === 'published',
+    notesAreComing: barrier === 'over' && (await readNotesAreComing(event.id)),
   }
 }
 
@@ -195,6 +197,11 @@ export function seatUrlOf(rsvp: JoinLinkFields): string {
 async function findRsvpForMeetingLink(tx: Tx, id: string) {
   const event = { include: { notes: { select: { status: true } } } } as const
   return tx.rsvp.findUnique({ where: { id }, include: { person: true, event } })
+}
+
+async function readNotesAreComing(eventId: string): Promise<boolean> {
+  const [{ coming }] = await db().$queryRaw<[{ coming: boolean }]>`SELECT notes_are_coming(${eventId}::uuid) AS coming`
+  return coming
 }
 
 async function findUpcomingSeatOfPerson(eventId: string, personId: string) {

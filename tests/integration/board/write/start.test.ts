@@ -77,3 +77,19 @@ it('tells open pages when the notes are published', async () => {
   const told = await phone.until(({ data }) => JSON.stringify(data).includes('"hasNotes":true'))
   expect(told.event).toBe('presence')
 })
+
+it('tells open pages at once when a draft of the notes appears, and when it is shared', async () => {
+  const boardId = await aBoard()
+  const phone = await watch(stranger, boardId, { central: aHub().central })
+  onTestFinished(phone.close)
+  const told = (isComing: boolean) =>
+    phone.until(({ data }) => JSON.stringify(data).includes(`"notesAreComing":${isComing}`))
+  await told(false)
+
+  await db().notes.create({ data: { eventId: boardId, markdown: 'Notes', tree: {} } })
+  expect((await told(true)).event).toBe('presence')
+
+  phone.seen.length = 0
+  await db().notes.updateMany({ data: { sharedAt: new Date() } })
+  expect((await told(false)).event).toBe('presence')
+})

@@ -103,8 +103,9 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
     loadsForChoosing ? getActionsForBoard(event) : [],
   ])
   const logoUrl = site.logoVersion === null ? null : paths.logo(site.logoVersion)
-  const { slug, title, startsAt, endsAt, overAt, timeZone, hasTime, hasNotes, mode } = event
-  const meeting = { title, startsAt, endsAt, overAt, timeZone, hasTime, hasNotes, mode, isDraft: !isPublicEvent(event) }
+  const { slug, title, startsAt, endsAt, overAt, timeZone, hasTime, hasNotes, notesAreComing, mode } = event
+  const isDraft = !isPublicEvent(event)
+  const meeting = { title, startsAt, endsAt, overAt, timeZone, hasTime, hasNotes, notesAreComing, mode, isDraft }
   return (
     <Board
       first={{ boardId: event.id, now, present, inRoom, here, viewer, view, me, meeting }}

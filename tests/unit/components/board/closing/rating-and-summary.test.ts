@@ -150,6 +150,17 @@ it('links to the notes for those who may write them, but not for moderators of t
   expect(madeHere).not.toContain('Edit notes')
 })
 
+it('says nothing of notes unless they are coming, and offers published ones by email', () => {
+  const page = createElement(Fragment, {}, createElement(ClosedSummary, {}, 'Email me'), createElement(ClosedBar))
+  const words = (who: 'bo' | 'mo' | null, event: Partial<BoardEvent>) =>
+    wordsOf(drawn(closed(), who, atEvent(page, event)))
+
+  for (const who of ['bo', 'mo', null] as const)
+    expect(words(who, { notesAreComing: false })).not.toMatch(/Email me|the notes|Notes will|draft/)
+  expect(words(null, { notesAreComing: true })).toMatch(/Email me.*Notes will be up/)
+  expect(words(null, { notesAreComing: false, hasNotes: true })).toMatch(/Email me.*Read notes/)
+})
+
 it('asks for no takeaway and no rating if the board was closed before its meeting', () => {
   const asks = (startsAt: string) =>
     wordsOf(shownTo('ana', closed(withTopics()), ClosedPage, { startsAt })).match(/takeaway\?|worth your time/g)

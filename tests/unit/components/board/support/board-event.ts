@@ -12,6 +12,7 @@ export const event: BoardEvent = {
   offsets: { firstMs: 0, changes: [] },
   hasTime: true,
   hasNotes: false,
+  notesAreComing: true,
   startsAt: '2026-11-12T12:00:00Z',
   endsAt: '2026-11-12T13:00:00Z',
   joinAddress: 'https://meet.example.org/b/7XK2QD',

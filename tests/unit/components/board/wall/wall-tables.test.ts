@@ -22,7 +22,7 @@ async function wall(board: Board, table?: number, mode: Meeting['mode'] = 'hybri
   const first = { boardId: 'board', view: viewBoard(board, 'public'), me: null, present: 17, now: noon, viewer }
   const { prelude } = await prerender(
     createElement(WallScreen, {
-      first: { ...first, meeting: { ...event, mode } },
+      first: { ...first, meeting: { ...event, mode, notesAreComing: true } },
       event,
       address: 'https://example.org/b/abc',
       table,

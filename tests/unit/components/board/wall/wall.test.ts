@@ -26,6 +26,7 @@ import { shownTo, wordsOf } from '#tests/unit/components/board/support/render-fo
 const room = wallBoards()
 const event = {
   ...{ slug: 'may', title: 'May', timeZone: 'UTC', offsets: { firstMs: 0, changes: [] }, hasTime: true },
+  notesAreComing: true,
   ...{ startsAt: '2026-11-12T12:00:00Z', endsAt: '2026-11-12T13:00:00Z' },
 }
 const wall = (board: Board, present = 2, change: Partial<WallEvent & Meeting> = {}, cancelled = false, now = noon) => {
@@ -282,6 +283,7 @@ it('ends with the next date and the way to the notes, also on a locked board', (
   expect(wordsOf(wall(closed, 2, { next: { ...next, isSameSeries: true } }))).toContain(
     'We meet again on Thursday, December 10 Get the notes and invitations by email',
   )
+  expect(wordsOf(wall(closed, 2, { notesAreComing: false }))).not.toContain('notes')
 })
 
 it('asks for the closing round and leads with its takeaways, without hidden ones or names', () => {

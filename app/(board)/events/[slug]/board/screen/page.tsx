@@ -2,10 +2,11 @@ import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { missingWallPage } from '#app/(board)/events/[slug]/board/missing-board.tsx'
+import { loadNextForBoard } from '#app/load-next-for-board'
 import { WallScreen } from '#components/board/wall/projector-screen.tsx'
 import { getBoard } from '#domains/board/queries'
 import { getEvent } from '#domains/events/pages/queries'
-import { getNextEventSlugAndTime } from '#domains/notes/emails/email-requests'
+import { currentSite } from '#domains/site/cached-settings'
 import { env } from '#lib/env'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { shareableSiteUrl } from '#lib/http/shareable-url'
@@ -42,8 +43,9 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
   } = board.value
   const viewer = { member: null, moderator: false, going: false }
   const address = shareableSiteUrl(env()) + (joinCode ? paths.joinBoard(joinCode) : paths.board(event.slug))
-  const { slug, title, startsAt, endsAt, overAt, hasTime, timeZone, mode } = event
-  const meeting = { title, startsAt, endsAt, overAt, hasTime, timeZone, mode }
+  const { slug, title, startsAt, endsAt, overAt, hasTime, timeZone, hasNotes, notesAreComing, mode } = event
+  const meeting = { title, startsAt, endsAt, overAt, hasTime, timeZone, hasNotes, notesAreComing, mode }
+  const { next = null } = await loadNextForBoard(visitor, null, event, (await currentSite()).hourCycle)
   return (
     <WallScreen
       first={{ boardId: event.id, now, present, inRoom, viewer, view, me: null, meeting, publicly: true }}
@@ -51,7 +53,7 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
         slug,
         ...meeting,
         offsets: offsetsAround([new Date(startsAt)], timeZone),
-        next: await getNextEventSlugAndTime(event.id),
+        next,
       }}
       address={address}
       table={Number(table) || undefined}
