@@ -61,6 +61,7 @@ type PageRow = ViewRow & {
   questionList: unknown
   mine_answers: Answer[]
   moderates: boolean
+  notesAreComing: boolean
   seriesId: string | null
   regular: boolean
 }
@@ -103,6 +104,7 @@ const pageColumns = (
     THEN (SELECT count(*)::int FROM "Rsvp" q WHERE ${isAheadOnWaitlist}) END AS "place_in_queue",
   coalesce(${rsvpsUntil} <= clock_timestamp(), false) AS "rsvpsClosed",
   EXISTS (SELECT 1 FROM "EventModerator" m WHERE m."eventId" = e."id" AND m."personId" = ${personId}::uuid) AS "moderates",
+  notes_are_coming(e."id") AS "notesAreComing",
   e."seriesId", EXISTS (SELECT 1 FROM "SeriesRegular" g
     WHERE g."seriesId" = e."seriesId" AND g."personId" = ${personId}::uuid) AS "regular"
   FROM "Event" e LEFT JOIN "Rsvp" mine ON mine."eventId" = e."id" AND mine."personId" = ${personId}::uuid`
@@ -138,7 +140,7 @@ function eventViewOfRow(row: ViewRow): EventView {
 }
 
 function toEventPageView(row: PageRow): EventPageView {
-  const { summary, summaryTree, cancelReason, rsvpsClosed, moderates, mine, seriesId, regular } = row
+  const { summary, summaryTree, cancelReason, rsvpsClosed, moderates, notesAreComing, mine, seriesId, regular } = row
   return {
     ...eventViewOfRow(row),
     summary,
@@ -147,6 +149,7 @@ function toEventPageView(row: PageRow): EventPageView {
     questions: questionsOf(row).filter(({ withdrawn }) => !withdrawn),
     rsvpsClosed,
     moderates,
+    notesAreComing,
     series: seriesId === null ? null : { id: seriesId, regular },
     mine: mine && {
       state: mine,
@@ -286,7 +289,7 @@ export async function readEventById(id: string): Promise<EventPageView | null> {
 export type NextEventScope = {
   /** The id of an event. The dates of its series come first. */
   sameSeriesAs?: string | undefined
-  /** The id of the event that just took place. It is left out, even if it was held early, as are events that have started. */
+  /** The id of the event that just took place. It is left out, even if it was held early. */
   after?: string
 }
 
@@ -297,10 +300,10 @@ export async function listNextEvents(
   limit: number,
 ): Promise<EventPageView[]> {
   const seriesFirst = sameSeriesAs ? Prisma.sql`event_shares_series(e, ${sameSeriesAs}::uuid) DESC,` : Prisma.empty
-  const isLater = after ? Prisma.sql`AND e."id" <> ${after}::uuid AND e."startsAt" > clock_timestamp()` : Prisma.empty
+  const isOther = after ? Prisma.sql`AND e."id" <> ${after}::uuid` : Prisma.empty
   // The limit is part of the text, so that the prepared plan knows it.
   const found = await db().$queryRaw<PageRow[]>`
-    ${prepared} SELECT ${pageColumns(personId)} WHERE event_is_published_and_upcoming(e, clock_timestamp()) ${isLater}
+    ${prepared} SELECT ${pageColumns(personId)} WHERE event_is_published_and_upcoming(e, clock_timestamp()) ${isOther}
      ORDER BY ${seriesFirst} e."startsAt", e."id" LIMIT ${Prisma.raw(String(limit))}`
   return found.map(toEventPageView)
 }
