@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
+import { findNextPublishedEvent } from '#domains/events/feedback/store'
 import { readNotesEmailBacklog } from '#domains/events/feedback/store-recipients'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { publishNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import {
   confirmNotesRequest,
-  getNextEventSlugAndTime,
   getNotesRequestPageData,
   requestNotesAsMember,
   requestNotesByEmail,
@@ -196,8 +196,8 @@ it('follows a member to a new address, is in their download, and is deleted with
 it('never names an event as its own next date', async () => {
   const at = (days: number) => ({ startsAt: fromNow(days * day), endsAt: fromNow(days * day + hour) })
   const early = await anEvent(at(1))
-  expect(await getNextEventSlugAndTime(early.id)).toBeNull()
+  expect(await findNextPublishedEvent(db(), null, early.id)).toBeNull()
   await anEvent({ ...at(2), status: 'draft' })
   const next = await anEvent(at(3))
-  expect(await getNextEventSlugAndTime(early.id)).toMatchObject({ slug: next.slug })
+  expect(await findNextPublishedEvent(db(), null, early.id)).toMatchObject({ slug: next.slug })
 })

@@ -24,8 +24,9 @@ export async function aSmallGroup() {
   await openSeasonDatabase()
   await setClock(Date.parse('2031-03-03T09:00:00Z'))
   await createSite(db(), { name: 'Coffee Chat', stage: 'ready' })
-  const { olga, id: seriesId, first: id, second } = await threeEvents({ capacity: 1 })
-  const [ana, bo, dee, wes, uma] = await Promise.all(['Ana', 'Bo', 'Dee', 'Wes', 'Uma'].map((name) => aMember(name)))
+  const { olga, id: seriesId, first: id, second } = await threeEvents({ capacity: '1' })
+  const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
+  const [dee, wes, uma] = [await aMember('Dee'), await aMember('Wes'), await aMember('Uma')]
   for (const reader of [dee, wes, uma]) valued(await setOwnSubscription(reader, 'on'))
   await aSubscriber('una')
   await announce(olga, id)

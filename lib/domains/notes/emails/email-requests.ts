@@ -1,12 +1,10 @@
 import {
-  findNextPublishedEvent,
   hasStoppedNotes,
   isDueRequestedNotes,
   mayEmailNotes,
   notesMayBeEmailed,
   readNotesEmailTimes,
 } from '#domains/events/feedback/store'
-import { type NextEventName, nextEventNameOf } from '#domains/events/feedback/view-next-event'
 import { enqueueForGuestsAndList } from '#domains/events/invitations/commands-event-mails'
 import { readInviteeFooter } from '#domains/events/mail-parts/mail'
 import { noSuchEvent } from '#domains/events/rules'
@@ -33,7 +31,6 @@ import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
-import { formatEventTime } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 import { notesRequestTokenScope } from './api.ts'
 import { inviteToNextEvent } from './mail-blocks.ts'
@@ -153,20 +150,6 @@ export async function getNotesRequestPageData(text: string): Promise<NotesLink |
   }
 }
 
-/** The next event after this one, with its formatted time: the next in its series, or else the site's next. */
-export async function getNextEventSlugAndTime(
-  eventId: string,
-): Promise<(NextEventName & { slug: string; startsAt: string; timeZone: string; when: string }) | null> {
-  const seriesId = await findSeriesId(db(), eventId)
-  const next = await findNextPublishedEvent(db(), seriesId, eventId)
-  if (!next) return null
-
-  const { hourCycle } = await getSite()
-  const { slug, startsAt, timeZone } = next
-  const when = formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle)
-  return { ...nextEventNameOf(next, seriesId), slug, startsAt: startsAt.toISOString(), timeZone, when }
-}
-
 export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sent'> = {
   'notes-request': async ({ requestId }) => {
     const request = await findNotesRequest(db(), requestId)
@@ -258,8 +241,4 @@ async function markNotesRequestsUnsent(
   { eventId, email }: Pick<NotesRequest, 'eventId' | 'email'>,
 ): Promise<void> {
   await tx.notesRequest.updateMany({ where: { eventId, email }, data: { sentAt: null } })
-}
-
-async function findSeriesId(tx: Tx, eventId: string): Promise<string | null> {
-  return (await tx.event.findUnique({ where: { id: eventId }, select: { seriesId: true } }))?.seriesId ?? null
 }
