@@ -234,6 +234,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     send: ({ noted: { id } }) => ({ eventId: id }),
   },
+  'organize/events/[id]/notes/actions.ts stopSharing': {
+    cells: organizersOnly,
+    send: ({ event: { id } }) => ({ eventId: id }),
+  },
   'organize/events/[id]/notes/actions.ts writeNotes': {
     cells: ownModerator,
     send: ({ event: { id } }) => ({ eventId: id, revision: '0', markdown: 'Words.', intent: 'save' }),

@@ -36,6 +36,7 @@ const sameByApi: Readonly<Record<string, string | { none: string }>> = {
   'events/[id]/notes/actions.ts begin': 'changeNotes begin',
   'events/[id]/notes/actions.ts closeBoard': 'changeNotes close-board',
   'events/[id]/notes/actions.ts sendNow': 'changeNotes send-now',
+  'events/[id]/notes/actions.ts stopSharing': 'changeNotes unpublish',
   'events/[id]/notes/actions.ts writeNotes': 'changeNotes save',
   'events/[id]/actions.ts remove': 'changeEventStatus delete',
   'series/[id]/actions.ts end': 'changeSeriesStatus end',

@@ -1,5 +1,4 @@
 import type { PendingThanks } from '#domains/events/feedback/schema'
-import { readNotesEmailBacklog } from '#domains/events/feedback/store-recipients'
 import { eventEditRefusal, mayEditEvents } from '#domains/events/policy'
 import { noSuchEvent } from '#domains/events/rules'
 import {
@@ -15,6 +14,7 @@ import type { Event } from '#lib/db/generated/client'
 import { isId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
 import * as store from './store.ts'
+import { readNotesEmailBacklog } from './store-notes-recipients.ts'
 
 export type ReminderView = {
   reminder: OptionalMail

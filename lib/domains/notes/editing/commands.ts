@@ -1,5 +1,5 @@
 import { notesEmailWaitMs } from '#domains/events/feedback/schema'
-import { addSubscribers } from '#domains/events/feedback/store-added-subscribers'
+import { addSubscribers } from '#domains/events/reminders/store-added-subscribers'
 import { noSuchEvent } from '#domains/events/rules'
 import { lockEvent } from '#domains/events/store'
 import { saveBoardPrivacy } from '#domains/notes/board-privacy'

@@ -4,8 +4,8 @@ import {
   readNotesEmailTimes,
   restartQueuedThankYouJob,
 } from '#domains/events/feedback/store'
-import { markAddedSubscribersSent } from '#domains/events/feedback/store-added-subscribers'
 import { enqueueForGuestsAndList } from '#domains/events/invitations/commands-event-mails'
+import { markAddedSubscribersSent } from '#domains/events/reminders/store-added-subscribers'
 import { enqueueMails, mailBatchSize } from '#domains/mail/outbox'
 import { lockNotes } from '#domains/notes/store'
 import { db, type Tx, transaction } from '#lib/db/client'

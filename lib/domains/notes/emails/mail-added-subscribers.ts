@@ -1,5 +1,5 @@
 import { mayEmailLink } from '#domains/events/feedback/store'
-import { stillAcceptsNotes } from '#domains/events/feedback/store-added-subscribers'
+import { stillAcceptsNotes } from '#domains/events/reminders/store-added-subscribers'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { isolateBidi } from '#domains/mail/render-html-and-text'
 import { readEventWithNotes } from '#domains/notes/store'

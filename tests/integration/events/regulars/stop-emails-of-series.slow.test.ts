@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { readNotesEmailBacklog } from '#domains/events/feedback/store-recipients'
 import { inviteNewSubscriber } from '#domains/events/invitations/new-subscribers'
 import { countAnnouncementRecipients } from '#domains/events/invitations/store'
 import { countInvitees } from '#domains/events/invitations/store-invitees'
 import { queueMessageMails } from '#domains/events/messages/commands'
 import { getMessagesForApi } from '#domains/events/messages/queries-api'
+import { readNotesEmailBacklog } from '#domains/events/reminders/store-notes-recipients'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { setOwnRegularStatus } from '#domains/events/rsvp/commands-own-regular'
 import {

@@ -1,8 +1,8 @@
+import { linkMayBeEmailed } from '#domains/events/feedback/store'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { listSubscribersToAdd } from './rules-recipients.ts'
-import { linkMayBeEmailed } from './store.ts'
-import { acceptsNotesSql, hasGotNotesSql, readRecipients } from './store-recipients.ts'
+import { listSubscribersToAdd } from './rules-notes-recipients.ts'
+import { acceptsNotesSql, hasGotNotesSql, readRecipients } from './store-notes-recipients.ts'
 
 // Subscribers whom an organizer adds to the recipients of an event's notes. Each is a `NotesRequest` with `byOrganizer`, so that
 // an address gets the notes only once. A trigger in prisma/sql/notes-sharing.sql removes them if the notes become private.

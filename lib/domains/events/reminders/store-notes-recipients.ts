@@ -1,9 +1,4 @@
-import { inviteesSql } from '#domains/events/invitations/store-invitees'
-import { stoppedEmailsSql } from '#domains/events/store-stopped-series'
-import { db, type Tx } from '#lib/db/client'
-import { Prisma } from '#lib/db/generated/client'
-import { type Recipient, type Recipients, recipientCountsOf, subscriberOfferOf } from './rules-recipients.ts'
-import type { PendingThanks } from './schema.ts'
+import type { PendingThanks } from '#domains/events/feedback/schema'
 import {
   hadSeatOrCame,
   isDueRequestedNotes,
@@ -13,7 +8,12 @@ import {
   sendsThanks,
   unthanked,
   waitsUntil,
-} from './store.ts'
+} from '#domains/events/feedback/store'
+import { inviteesSql } from '#domains/events/invitations/store-invitees'
+import { stoppedEmailsSql } from '#domains/events/store-stopped-series'
+import { db, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { type Recipient, type Recipients, recipientCountsOf, subscriberOfferOf } from './rules-notes-recipients.ts'
 
 // Who is still to get an event's notes by email, and who could be added.
 

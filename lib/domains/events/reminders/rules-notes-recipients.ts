@@ -1,4 +1,4 @@
-import type { RecipientCounts, SubscriberOffer } from './schema.ts'
+import type { RecipientCounts, SubscriberOffer } from '#domains/events/feedback/schema'
 
 /**
  * Why someone who hasn't got an event's notes may get them. A `guest` had a seat or came. `waitlist`, `declined` and `asked` wait
