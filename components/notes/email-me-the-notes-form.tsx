@@ -45,7 +45,7 @@ export function EmailMeTheNotesForm({
     return (
       <div id="email-notes" className="max-w-[30rem]">
         <EmailOutageNotice className="mb-4" />
-        <Notice tone="success" title={t('You’ll get the notes by email.')} />
+        <Notice tone="success" title={t('If the notes are published, you’ll get them by email.')} />
       </div>
     )
 
@@ -56,7 +56,7 @@ export function EmailMeTheNotesForm({
       <EmailOutageNotice className="mb-4" />
       {sent && !draft ? (
         <CheckYourEmailNotice mailbox={mailbox} sentTo={sentTo} again={paths.askForNotes(slug)}>
-          {t('We sent you a link. Open it and confirm, and you’ll get the notes.')}
+          {t('We sent you a link. Open it and confirm, and you’ll get the notes if they’re published.')}
         </CheckYourEmailNotice>
       ) : (
         <form method="post" action={paths.api.notesRequests(slug)} data-keeps-all-input className="grid gap-3">

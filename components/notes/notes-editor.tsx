@@ -7,7 +7,7 @@ import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import type { PendingThanks } from '#domains/events/feedback/schema'
+import type { PendingNotesEmails } from '#domains/events/feedback/schema'
 import type { BoardPrivacyInfo } from '#domains/notes/board-privacy'
 import type { NotesForEditor } from '#domains/notes/view'
 import type { TextHistory } from '#domains/site/rules-text-versions'
@@ -36,7 +36,7 @@ export function NotesWorkspace({
   write: TextFormAction
   begin: FormAction
   closeBoard: FormAction
-  thanks?: PendingThanks | null
+  thanks?: PendingNotesEmails | null
   /** Whether the event has ended. The notes are not emailed before that. */
   isOver?: boolean
 }): ReactNode {

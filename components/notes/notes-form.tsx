@@ -10,7 +10,7 @@ import { VersionList } from '#components/editor/saved-version-list.tsx'
 import { type RenderText, TextPreview } from '#components/editor/text-preview.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { useForm } from '#components/ui/form/use-form.ts'
-import type { PendingThanks } from '#domains/events/feedback/schema'
+import type { PendingNotesEmails } from '#domains/events/feedback/schema'
 import type { BoardPrivacyInfo } from '#domains/notes/board-privacy'
 import type { NotesForEditor } from '#domains/notes/view'
 import type { TextHistory } from '#domains/site/rules-text-versions'
@@ -65,7 +65,7 @@ export function NotesForm({
   record: BoardPrivacyInfo | null
   mayPublish: boolean
   /** Who is still to get the notes by email. Null unless the viewer may publish. */
-  thanks: PendingThanks | null
+  thanks: PendingNotesEmails | null
   isOver: boolean
   /** Text below the buttons, and further hidden fields. */
   children?: ReactNode

@@ -1,4 +1,4 @@
-import type { PendingThanks, RecipientCounts, SubscriberOffer } from '#domains/events/feedback/schema'
+import type { PendingNotesEmails, RecipientCounts, SubscriberOffer } from '#domains/events/feedback/schema'
 import type { NotesVisibility } from '#domains/notes/view'
 import { joinWithAnd } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
@@ -29,18 +29,21 @@ export function addSubscribersLabel({ unanswered, absent }: SubscriberOffer, vis
   )
 }
 
-type Editor = {
-  visibility: NotesVisibility
-  isOver: boolean /** The checkbox that adds subscribers. */
-  isChecked: boolean
+/** Those who get an email while the notes stay as visible as they are, or once a draft is shared. */
+export function countsWithoutPublishing(counts: RecipientCounts, visibility: NotesVisibility): RecipientCounts {
+  return visibility === 'published' ? counts : { ...counts, others: 0 }
 }
 
+/** `isChecked` is the state of the checkbox that adds subscribers. */
+type Editor = { visibility: NotesVisibility; isOver: boolean; isChecked: boolean }
+
 /** Says who gets an email with the notes, and when. */
-export function recipientSentences(thanks: PendingThanks, { visibility, isOver, isChecked }: Editor): string[] {
+export function recipientSentences(thanks: PendingNotesEmails, { visibility, isOver, isChecked }: Editor): string[] {
   const offer = isChecked ? thanks.offer : null
   const counts = offer?.counts ?? thanks
-  const waitForPublishing = visibility === 'published' ? 0 : counts.others
-  const groups = groupsText({ ...counts, others: counts.others - waitForPublishing })
+  const reached = countsWithoutPublishing(counts, visibility)
+  const waitForPublishing = counts.others - reached.others
+  const groups = groupsText(reached)
 
   const isScheduled = visibility !== 'draft' && thanks.isQueued && !offer
   const isGoingOut = isScheduled && isOver && !thanks.waitsUntil

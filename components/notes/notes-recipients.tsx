@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { Checkbox } from '#components/ui/field.tsx'
 import type { FormValues } from '#components/ui/form/form-state.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { PendingThanks } from '#domains/events/feedback/schema'
+import type { PendingNotesEmails } from '#domains/events/feedback/schema'
 import type { NotesVisibility } from '#domains/notes/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -14,7 +14,7 @@ import { useFormData } from './use-form-data.ts'
 type Props = {
   scope: string
   typed: FormValues
-  thanks: PendingThanks
+  thanks: PendingNotesEmails
   eventId: string
   visibility: NotesVisibility
   isOver: boolean

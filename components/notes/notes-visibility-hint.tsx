@@ -11,12 +11,12 @@ type PublishState = { visibility: NotesVisibility; mayPublish: boolean; eventIsD
 export function NotesVisibilityHint(publishState: PublishState): ReactNode {
   const membersOnly = useIsMembersOnly()
   const publishedText = membersOnly ? whenMembersCanReadText : whenEveryoneCanReadText
-  const { visibility, mayPublish } = publishState
+  const { visibility, mayPublish, eventIsDraft } = publishState
 
   return (
     <p className="font-semibold">
       {publishedText(publishState)}{' '}
-      {mayPublish && visibility !== 'published' ? sharedText(visibility, membersOnly) : null}
+      {mayPublish && visibility !== 'published' && !eventIsDraft ? sharedText(visibility, membersOnly) : null}
     </p>
   )
 }

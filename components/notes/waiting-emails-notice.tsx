@@ -3,20 +3,21 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import type { PendingThanks } from '#domains/events/feedback/schema'
+import type { PendingNotesEmails } from '#domains/events/feedback/schema'
 import type { NotesEvent, NotesVisibility } from '#domains/notes/view'
 import { paths } from '#lib/paths'
 import { formatTime } from '#lib/time/date-format'
 import type { HourCycle } from '#lib/time/local-format'
 import { shortZoneName } from '#lib/time/zone-names'
 import { t } from '#lib/translation/t'
+import { countsWithoutPublishing } from './notes-recipients-text.ts'
 import { SendNowButton } from './send-now-button.tsx'
 
 type Props = {
   event: Pick<NotesEvent, 'id' | 'overAt' | 'timeZone'>
   /** The saved notes. */
   notes: { markdown: string; visibility: NotesVisibility }
-  thanks: PendingThanks | null
+  thanks: PendingNotesEmails | null
   hourCycle: HourCycle
   isOver: boolean
   sendNow: FormAction
@@ -27,7 +28,8 @@ export function WaitingEmailsNotice({ event, notes, thanks, hourCycle, isOver, s
   if (!thanks?.waitsUntil || notes.visibility === 'draft') return null
 
   const isPublished = notes.visibility === 'published'
-  const count = thanks.guests + thanks.added + (isPublished ? thanks.others : 0)
+  const { guests, others, added } = countsWithoutPublishing(thanks, notes.visibility)
+  const count = guests + others + added
   if (count === 0) return null
 
   const time = `${formatTime(thanks.waitsUntil, event.timeZone, hourCycle)} ${shortZoneName(event.timeZone)}`
@@ -47,9 +49,11 @@ export function WaitingEmailsNotice({ event, notes, thanks, hourCycle, isOver, s
         <p>{t('Someone who asks for the notes now gets them at {time}.', { time })}</p>
       ) : null}
       <div className="mt-2 flex flex-wrap items-start gap-3">
-        <ButtonLink href={paths.organizeThankYou(event.id)} variant="secondary" size="small">
-          {t('Read the thank-you')}
-        </ButtonLink>
+        {thanks.guests > 0 ? (
+          <ButtonLink href={paths.organizeThankYou(event.id)} variant="secondary" size="small">
+            {t('Read the thank-you')}
+          </ButtonLink>
+        ) : null}
         {/* Before the event's end, the button could send nothing. */}
         {isOver ? (
           <SingleButtonForm action={sendNow} fields={{ eventId: event.id }} className="grid justify-items-start gap-3">

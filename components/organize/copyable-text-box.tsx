@@ -6,13 +6,8 @@ import { cx } from '#components/ui/cx.ts'
 import { useBrowserValue } from '#components/ui/use-browser-value.ts'
 import { t } from '#lib/translation/t'
 
-type Props = {
-  label: string
-  button?: string
-  text: string
-  short?: boolean /** Further buttons, beside Copy. */
-  children?: ReactNode
-}
+/** `children` are further buttons, beside Copy. */
+type Props = { label: string; button?: string; text: string; short?: boolean; children?: ReactNode }
 
 /** A read-only box that selects its text on focus. Has a Copy button if the browser offers the clipboard API. */
 export function CopyableTextBox({

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { aReminderLink } from '#tests/site/support/reminder-link'
 import { type SecondProcess, startSecondProcess } from '#tests/site/support/second-process'
+import { aMeetingWithSharedNotes } from '#tests/site/support/secret-drafts'
 import { siteUrl } from '#tests/site/support/shared-site'
 import { readFrames } from '#tests/support/network/sse'
 import { actionRows } from '#tests/support/roles/actions'
@@ -178,6 +179,19 @@ test('a guest turns their reminders off by the emailed link, without a sign-in',
   expect(await ask(url.replace('/reminders/', '/api/reminders/'), '', { to: 'off' })).toBe('200')
   const { rows } = await site.client.query('SELECT "wantsReminders" FROM "Person" WHERE email = $1', [email])
   expect(rows).toEqual([{ wantsReminders: false }])
+})
+
+test('the link to shared notes leads a stranger to the sign-in and back, and opens for a member', async () => {
+  const { id } = await aMeetingWithSharedNotes(site, world)
+  const editor = await (await get(`${siteUrl}/organize/events/${id}/notes`, world.cookies.organizer)).text()
+  const link = /\/notes\/[\w-]+\?key=[\w.-]+/.exec(editor)?.[0] ?? 'missing'
+
+  const refused = await get(siteUrl + link)
+  expect(decodeURIComponent(refused.headers.get('location') ?? '')).toMatch(/^\/sign-in/)
+  expect(decodeURIComponent(refused.headers.get('location') ?? '')).toContain(link)
+  expect(await (await get(siteUrl + link, world.cookies.attendee)).text()).toContain('quokkashared')
+
+  await site.client.query('DELETE FROM "Event" WHERE id = $1', [id])
 })
 
 test('a wiki link in a policy is plain text for a stranger', async () => {

@@ -377,7 +377,7 @@ describe('notes that are shared by link', () => {
     const html = await page.text()
 
     for (const word of shared.words.values()) expect(html).toContain(word)
-    expect(html.match(/<(?:meta|link|title)\b[^>]*>[^<]*/g)?.join()).not.toMatch(/quokka|key=|canonical/)
+    expect(html.match(/<(?:meta|link|title)\b[^>]*>[^<]*/g)?.join()).not.toMatch(/quokka|key=|canonical|og:url/)
     expect(html).toContain('<meta name="robots" content="noindex"')
     expect(Object.fromEntries(page.headers)).toMatchObject({
       'cache-control': expect.stringContaining('no-store'),

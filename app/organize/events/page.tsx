@@ -14,7 +14,7 @@ import { getEventsPage } from '#domains/events/lists/queries'
 import { mayEditEvents } from '#domains/events/policy'
 import { getApprovalCounts } from '#domains/events/seats-and-waitlist/approval'
 import { listSeries } from '#domains/events/series/queries'
-import { getAnnouncedEventIds } from '#domains/organize/organizer-to-dos'
+import { getAnnouncedEventIds, getEventIdsWithSharedNotes } from '#domains/organize/organizer-to-dos'
 import { filterListBySearch } from '#domains/search/queries'
 import { searchQuery } from '#domains/search/schema'
 import { paths } from '#lib/paths'
@@ -84,6 +84,7 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
           <EventTable
             caption={t('Past events')}
             events={past.events}
+            shared={await getEventIdsWithSharedNotes(actor, past.events)}
             now={now}
             empty={
               <p className="text-muted">

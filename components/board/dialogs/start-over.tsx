@@ -22,7 +22,9 @@ export function StartOverConfirmation({ close }: { close: () => void }): ReactNo
       close={close}
     >
       <p>
-        {t('The draft of the notes goes too, with its photos. Text that you saved stays under Versions in the editor.')}
+        {t(
+          'The draft of the notes goes too, with its photos and any shared link. Text that you saved stays under Versions in the editor.',
+        )}
       </p>
       <p className="font-semibold">
         {deletedNotes} {t('This can’t be undone.')}

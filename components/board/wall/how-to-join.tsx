@@ -19,6 +19,14 @@ export function splitUrlForWrapping(address: string): string[] {
 /** Whether everyone follows the wall on a shared screen, where a link is of more use than a QR code. */
 export const useIsOnline = (): boolean => useBoard(({ meeting }) => meeting?.mode === 'online')
 
+function invitationText(board: Record<'closed' | 'offersNotes' | 'online' | 'isTable', boolean>): string {
+  if (board.offersNotes) return t('Get the notes and invitations by email')
+  if (board.closed) return t('Open the board')
+  if (board.online) return tIn('above a web address', 'Join at')
+
+  return board.isTable ? t('Scan to join this table') : t('Join on your phone')
+}
+
 /**
  * Shows the board's URL and, unless the event is online, its QR code. Both open the board at `table`. Once the board is
  * closed, they lead to the notes, if it offers them.
@@ -32,11 +40,6 @@ export function HowToJoin({ address, table }: { address: string; table?: number 
   const target = table ? `${address}?table=${table}` : address
   const parts = splitUrlForWrapping(online ? target : address)
   const style = { '--characters': Math.max(...parts.map(({ length }) => length)) } as CSSProperties
-  const invitation = online
-    ? tIn('above a web address', 'Join at')
-    : table
-      ? t('Scan to join this table')
-      : t('Join on your phone')
   return (
     <div className={online ? 'wall-link' : 'wall-join'}>
       {online ? null : (
@@ -46,7 +49,7 @@ export function HowToJoin({ address, table }: { address: string; table?: number 
           className="wall-qr"
         />
       )}
-      <p>{offersNotes ? t('Get the notes and invitations by email') : invitation}</p>
+      <p>{invitationText({ closed, offersNotes, online, isTable: Boolean(table) })}</p>
       <strong className="wall-address" style={style}>
         {parts.map((part, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: parts can repeat, and their order does not change

@@ -28,7 +28,11 @@ export function EventStatusLine({ event, now, seats = true }: EventStatusLinePro
   const times = { startsAt, endsAt, timeZone, hasTime: startTime !== null }
   return (
     <span className="flex flex-wrap items-center gap-x-3 gap-y-1 text-fine sm:gap-x-4 sm:text-body">
-      {event.skippedFrom ? <Badge tone="no">{t('Skipped')}</Badge> : <StatusBadge event={state} now={now} />}
+      {event.skippedFrom ? (
+        <Badge tone="no">{t('Skipped')}</Badge>
+      ) : (
+        <StatusBadge event={state} hasSharedNotes={event.hasSharedNotes} now={now} />
+      )}
       <span className="text-pretty">
         <TimeText write={(hourCycle) => formatEventTime(times, hourCycle, past)} />
         {startTime ? '' : `, ${t('time not recorded')}`}

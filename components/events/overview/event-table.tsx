@@ -22,11 +22,13 @@ type EventTableProps = {
   toApprove?: ReadonlyMap<string, number>
   /** The ids of the events that subscribers were invited to. */
   announced?: ReadonlySet<string>
+  /** The ids of the events whose notes are shared by link. */
+  shared?: ReadonlySet<string>
   now: Date
   empty: ReactNode
 }
 
-export function EventTable({ caption, events, toApprove, announced, now, empty }: EventTableProps): ReactNode {
+export function EventTable({ caption, events, toApprove, announced, shared, now, empty }: EventTableProps): ReactNode {
   return (
     <Table
       caption={caption}
@@ -54,7 +56,7 @@ export function EventTable({ caption, events, toApprove, announced, now, empty }
           </EventName>,
           <EventDateCell key="when" event={event} />,
           <span key="state">
-            <StatusBadge event={event} now={now} />
+            <StatusBadge event={event} hasSharedNotes={shared?.has(event.id) ?? false} now={now} />
             {event.status === 'published' && announced?.has(event.id) === false ? (
               <CellNote>{t('Not announced')}</CellNote>
             ) : null}

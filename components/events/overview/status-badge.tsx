@@ -7,13 +7,15 @@ import { t } from '#lib/translation/t'
 
 type Props = {
   event: { status: EventStatus; startsAt: string; overAt: string; hasTime: boolean; hasNotes: boolean }
+  hasSharedNotes?: boolean
   now: Date
 }
 
 /** The status of an event: draft, published, live or canceled. Once it is over, that of its notes. Times are ISO strings. */
-export function StatusBadge({ event, now }: Props): ReactNode {
+export function StatusBadge({ event, hasSharedNotes = false, now }: Props): ReactNode {
   if (event.status === 'cancelled') return <Badge tone="no">{t('Canceled')}</Badge>
   if (event.status === 'draft') return <Badge>{t('Draft')}</Badge>
+  if (isPast(event, now) && hasSharedNotes) return <Badge tone="yes">{t('Notes shared')}</Badge>
   if (isPast(event, now))
     return event.hasNotes ? <Badge tone="yes">{t('Notes published')}</Badge> : <Badge>{t('Notes not published')}</Badge>
 

@@ -39,8 +39,8 @@ export async function getNotes(actor: Actor, slug: string, key = ''): Promise<No
   if (!meeting?.notes) return null
   const { event, notes } = meeting
   const mayRead = mayReadNotes(actor, { status: notes.status, event: { ...meeting, status: event.status } })
-  const needsLink = !mayRead && !(await checkMayEditNotes(db(), actor, meeting)).ok
-  if (needsLink && !opensSharedNotes(key, meeting)) return null
+  const hasLink = opensSharedNotes(key, meeting)
+  if (!mayRead && !hasLink && !(await checkMayEditNotes(db(), actor, meeting)).ok) return null
 
   const [covers, came] = await Promise.all([
     listCovers(db(), [event.id]),
@@ -55,7 +55,7 @@ export async function getNotes(actor: Actor, slug: string, key = ''): Promise<No
     extras: { ...notes.extras, came },
     status: notes.status,
     visibility: notes.visibility,
-    needsLink,
+    hasLink,
     tree: notes.tree,
     publishedAt: notes.publishedAt?.toISOString() ?? null,
     hadClosingRound: meeting.board === 'closed',

@@ -45,8 +45,8 @@ export type NotesView = {
   extras: NotesExtras
   status: NotesStatus
   visibility: NotesVisibility
-  /** True for a reader who may see the notes only because they have the shared link. */
-  needsLink: boolean
+  /** True if shared notes were opened with their key. Editors can open them without it. */
+  hasLink: boolean
   tree: Root
   publishedAt: string | null
   /** True once the event's board is closed. */

@@ -120,3 +120,12 @@ export async function getAnnouncedEventIds(
   const where = { eventId: { in: isOrganizer(actor) ? events.map(({ id }) => id) : [] } }
   return new Set((await db().announcement.findMany({ where })).map(({ eventId }) => eventId))
 }
+
+/** Those of these events whose notes are shared by link. None for anyone but organizers. */
+export async function getEventIdsWithSharedNotes(
+  actor: Actor,
+  events: readonly { id: string }[],
+): Promise<ReadonlySet<string>> {
+  const where = { eventId: { in: isOrganizer(actor) ? events.map(({ id }) => id) : [] }, sharedAt: { not: null } }
+  return new Set((await db().notes.findMany({ where, select: { eventId: true } })).map(({ eventId }) => eventId))
+}

@@ -147,7 +147,9 @@ test('a walk-in gets the next date, the notes and invitations from the closed bo
   expect(await axeFindings(page)).toEqual([])
   await page.getByRole('button', { name: 'Confirm' }).click()
   await expect(page.getByText('You’re all set.')).toBeVisible()
-  await expect(page.getByText(/once they’re published\. We’ll also invite you to future events/)).toBeVisible()
+  await expect(
+    page.getByText(/If we publish notes, we’ll email them to .+\. We’ll also invite you to future events/),
+  ).toBeVisible()
 })
 
 /** Runs in the page. Removes what Safari got after 16.4. */

@@ -72,6 +72,10 @@ test('what an organizer edits out stays off the public board, and an action come
     await expect(outsider.getByRole('link', { name: 'Edit notes' })).toHaveCount(0)
     expect(await (await outsider.request.get(board)).text()).not.toContain('broke the clock')
 
+    expect(await (await page.request.get(`/notes/${slug}`)).text()).toContain('This address isn’t that link')
+    for (const address of ['/organize/events', `/organize/events/${id}`])
+      expect(await (await page.request.get(address)).text(), address).toContain('Notes shared')
+
     await page.getByLabel('Slides').fill('https://example.org/slides')
     await page.getByRole('button', { name: 'Stop sharing' }).click()
     await expect(page.getByRole('alertdialog')).toContainText('no one who got this link is emailed the new one')

@@ -136,10 +136,18 @@ it('means those at the press, and not someone who is invited later', async () =>
 
 it('is forgotten by saving a draft, by Stop sharing and by unpublishing', async () => {
   const { id, olga, write } = await aSmallGroup()
+  const added = () => db().notesRequest.count({ where: { byOrganizer: true } })
+
   await write(saveNotesDraft, checked)
+  expect(await added()).toBe(0)
+
   await write(shareNotes, checked)
+  expect(await added()).toBe(4)
   valued(await stopSharingNotes(olga, id))
+  expect(await added()).toBe(0)
+
   await write(publishNotesInEditor, checked)
+  expect(await added()).toBe(2)
   valued(await unpublishNotes(olga, id, null))
 
   await write(publishNotes)

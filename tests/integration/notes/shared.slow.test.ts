@@ -38,7 +38,7 @@ describe('the link', () => {
     for (const reader of [visitor, ana])
       expect(await getNotes(reader, slug, firstKey)).toMatchObject({
         visibility: 'shared',
-        needsLink: true,
+        hasLink: true,
         mayEdit: false,
       })
     for (const key of ['', 'x', firstKey.slice(0, -5), firstKey.replace(/^[^.]+/, other.id)])

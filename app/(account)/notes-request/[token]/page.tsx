@@ -47,7 +47,7 @@ export default async function NotesRequestPage({
     <>
       {published
         ? tRich('We’ll email the notes to {email}, unless we already have.', { email })
-        : tRich('We’ll email the notes to {email} once they’re published.', { email })}
+        : tRich('If we publish notes, we’ll email them to {email}.', { email })}
       {subscribe ? ` ${t('We’ll also invite you to future events, until you unsubscribe.')}` : null}
     </>
   )

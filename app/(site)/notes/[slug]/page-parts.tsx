@@ -34,7 +34,8 @@ export function WhoCanRead({ page: { notes } }: PageProp): ReactNode {
   if (notes.visibility === 'shared')
     return (
       <Notice silent className="my-4">
-        {t('These notes are shared by link, and aren’t listed on the site.')}
+        {t('These notes are shared by link, and aren’t listed on the site.')}{' '}
+        {notes.hasLink ? null : t('This address isn’t that link: it works only for their editors.')}
       </Notice>
     )
 
@@ -115,7 +116,7 @@ export function Aside({ page: { notes, tree } }: PageProp): ReactNode {
 export function Details({ page }: PageProp): ReactNode {
   const { actor, event, notes, roles, privacy, summary } = page
   // The buttons return to this page without the key of a shared link.
-  const hasRoleButtons = actor.kind === 'member' && !notes.needsLink
+  const hasRoleButtons = actor.kind === 'member' && !notes.hasLink
   const rows = [
     { label: t('When'), value: <EventDateTime event={event} past /> },
     ...privacySummaryRowsOf(privacy),

@@ -38,8 +38,8 @@ export async function generateMetadata({ params, searchParams }: Props): Promise
   if (!notes || !event) return { title: t('Not found') }
 
   const title = t('Notes: {title}', { title: escapeTitle(event.title) })
-  // No canonical address: some browsers would share it in place of the link with the key.
-  if (notes.status === 'draft') return { title, robots: { index: false } }
+  // No canonical or Open Graph address: some browsers and chats would use it in place of the link with the key.
+  if (notes.status === 'draft') return { title, robots: { index: false }, openGraph: null }
 
   const alternates = { canonical: paths.notes(event.slug) }
   return { title, alternates, ...notesLinkPreviewOf(await currentSite(), event, notes) }

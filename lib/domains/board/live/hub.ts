@@ -166,8 +166,9 @@ export class Hub {
 
         const { live } = room
         const hasOtherEnd = live.meeting?.hasNotes !== hasNotes || Date.parse(live.meeting.overAt ?? '') !== +overAt
-        const hasOtherDraft = live.meeting?.notesAreComing !== notesAreComing
-        if (live.status !== status || live.revision !== revision || hasOtherEnd || hasOtherDraft) room.noteVersion(null)
+        const hasOtherPromise = live.meeting?.notesAreComing !== notesAreComing
+        if (live.status !== status || live.revision !== revision || hasOtherEnd || hasOtherPromise)
+          room.noteVersion(null)
         else room.hideEarlyVotesIfStarted()
       }
     } catch (error) {

@@ -53,7 +53,7 @@ export type RecipientCounts = {
 export type SubscriberOffer = { unanswered: number; absent: number; counts: RecipientCounts }
 
 /** `isQueued` is true if the emails are already scheduled. `waitsUntil` is set while they wait for corrections. */
-export type PendingThanks = RecipientCounts & {
+export type PendingNotesEmails = RecipientCounts & {
   isQueued: boolean
   waitsUntil: Date | null
   offer: SubscriberOffer | null

@@ -64,16 +64,17 @@ export const waitsUntil = Prisma.sql`(SELECT n."emailsWaitUntil" FROM "Notes" n
 export const notesArePublished = Prisma.sql`EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')`
 
 /** SQL: whether event `e` is published, its notes are published or shared, and the wait after that is over. */
-export const linkMayBeEmailed = Prisma.sql`(event_is_published(e) AND ${waitsUntil} IS NULL
+export const sharedOrPublishedNotesMayBeEmailed = Prisma.sql`(event_is_published(e) AND ${waitsUntil} IS NULL
   AND EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND (n."status" = 'published' OR n."sharedAt" IS NOT NULL)))`
 
 /** SQL: the same, but only for published notes. Anyone can ask for notes or join the waitlist, so that doesn't get them shared ones. */
-export const notesMayBeEmailed = Prisma.sql`(${linkMayBeEmailed} AND ${notesArePublished})`
+export const publishedNotesMayBeEmailed = Prisma.sql`(${sharedOrPublishedNotesMayBeEmailed} AND ${notesArePublished})`
 
-export const mayEmailNotes = (tx: Tx, eventId: string): Promise<boolean> =>
-  holdsForEvent(tx, eventId, notesMayBeEmailed)
+export const mayEmailPublishedNotes = (tx: Tx, eventId: string): Promise<boolean> =>
+  holdsForEvent(tx, eventId, publishedNotesMayBeEmailed)
 
-export const mayEmailLink = (tx: Tx, eventId: string): Promise<boolean> => holdsForEvent(tx, eventId, linkMayBeEmailed)
+export const mayEmailSharedOrPublishedNotes = (tx: Tx, eventId: string): Promise<boolean> =>
+  holdsForEvent(tx, eventId, sharedOrPublishedNotesMayBeEmailed)
 
 async function holdsForEvent(tx: Tx, eventId: string, condition: Prisma.Sql): Promise<boolean> {
   const rows = await tx.$queryRaw<unknown[]>`SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND ${condition}`
@@ -107,20 +108,24 @@ export async function markNextGuestsThanked(
   return tx.$queryRaw`
     WITH due AS (
       SELECT r."id", p."email" FROM ${unthanked(eventId)} AND e."overAt" <= clock_timestamp()
-         AND ${linkMayBeEmailed} AND (${notesArePublished} OR ${hadSeatOrCame})
+         AND ${sharedOrPublishedNotesMayBeEmailed} AND (${notesArePublished} OR ${hadSeatOrCame})
        ORDER BY r."id" LIMIT ${limit} FOR NO KEY UPDATE OF r)
     UPDATE "Rsvp" r SET "thankedAt" = clock_timestamp() FROM due WHERE r."id" = due."id"
     RETURNING r."id" AS "rsvpId", due."email"`
 }
 
+/** SQL: whether any email with the notes of this event has gone to this address. */
+export const hasGotNotesSql = (eventId: Prisma.Sql, email: Prisma.Sql): Prisma.Sql => Prisma.sql`(
+  EXISTS (SELECT FROM "NotesRequest" sent WHERE sent."eventId" = ${eventId} AND sent."email" = ${email} AND sent."sentAt" IS NOT NULL)
+  OR EXISTS (SELECT FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id"
+              WHERE p."email" = ${email} AND r."eventId" = ${eventId} AND r."thankedAt" IS NOT NULL))`
+
 /** SQL: whether request `q` is still due its email. An address gets an event's notes once, by a request or in a thank-you. */
 export const isDueRequestedNotes = Prisma.sql`q."confirmedAt" IS NOT NULL AND q."sentAt" IS NULL AND NOT q."byOrganizer"
   AND (NOT q."afterNo" OR EXISTS (SELECT FROM "Subscription" s WHERE s."email" = q."email" AND s."endedAt" IS NULL)
     AND NOT ${stoppedAndAbsentSql(Prisma.sql`q."eventId"`, Prisma.sql`q."email"`)})
-  AND NOT EXISTS (SELECT FROM "NotesRequest" sent
-    WHERE sent."eventId" = q."eventId" AND sent."email" = q."email" AND sent."sentAt" IS NOT NULL)
-  AND NOT EXISTS (SELECT FROM "Person" p LEFT JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = q."eventId"
-    WHERE p."email" = q."email" AND (p."removedAt" IS NOT NULL OR r."thankedAt" IS NOT NULL))`
+  AND NOT ${hasGotNotesSql(Prisma.sql`q."eventId"`, Prisma.sql`q."email"`)}
+  AND NOT EXISTS (SELECT FROM "Person" p WHERE p."email" = q."email" AND p."removedAt" IS NOT NULL)`
 
 /** SQL for how many people wait for the requested notes of event `e`, without those who get them in a thank-you. */
 export const waitingForNotes = Prisma.sql`(SELECT count(DISTINCT q."email")::int FROM "NotesRequest" q

@@ -1,4 +1,4 @@
-import type { PendingThanks } from '#domains/events/feedback/schema'
+import type { PendingNotesEmails } from '#domains/events/feedback/schema'
 import { eventEditRefusal, mayEditEvents } from '#domains/events/policy'
 import { noSuchEvent } from '#domains/events/rules'
 import {
@@ -71,6 +71,6 @@ export async function getRemindersByEventId(
 }
 
 /** How many people get the notes by email when they are next shared, published or saved. Null for everyone but organizers. */
-export async function getThankYouRecipientCount(actor: Actor, eventId: string): Promise<PendingThanks | null> {
+export async function getThankYouRecipientCount(actor: Actor, eventId: string): Promise<PendingNotesEmails | null> {
   return mayEditEvents(actor) && isId(eventId) ? readNotesEmailBacklog(eventId) : null
 }

@@ -1,8 +1,8 @@
-import { linkMayBeEmailed } from '#domains/events/feedback/store'
+import { hasGotNotesSql, sharedOrPublishedNotesMayBeEmailed } from '#domains/events/feedback/store'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { listSubscribersToAdd } from './rules-notes-recipients.ts'
-import { acceptsNotesSql, hasGotNotesSql, readRecipients } from './store-notes-recipients.ts'
+import { acceptsNotesSql, readRecipients } from './store-notes-recipients.ts'
 
 // Subscribers whom an organizer adds to the recipients of an event's notes. Each is a `NotesRequest` with `byOrganizer`, so that
 // an address gets the notes only once. A trigger in prisma/sql/notes-sharing.sql removes them if the notes become private.
@@ -30,10 +30,10 @@ export async function markAddedSubscribersSent(
 ): Promise<{ requestId: string; email: string }[]> {
   return tx.$queryRaw`
     WITH added AS (
-      SELECT q."id", ${acceptsNotesSql(address)} AND NOT ${hasGotNotesSql(address)} AS "isDue"
+      SELECT q."id", ${acceptsNotesSql(address)} AND NOT ${hasGotNotesSql(Prisma.sql`e."id"`, address)} AS "isDue"
         FROM "NotesRequest" q JOIN "Event" e ON e."id" = q."eventId"
        WHERE e."id" = ${eventId}::uuid AND q."byOrganizer" AND q."sentAt" IS NULL
-         AND e."overAt" <= clock_timestamp() AND ${linkMayBeEmailed}
+         AND e."overAt" <= clock_timestamp() AND ${sharedOrPublishedNotesMayBeEmailed}
        ORDER BY q."id" FOR UPDATE OF q),
     removed AS (DELETE FROM "NotesRequest" WHERE "id" IN (SELECT "id" FROM added WHERE NOT "isDue"))
     UPDATE "NotesRequest" SET "sentAt" = clock_timestamp() WHERE "id" IN (SELECT "id" FROM added WHERE "isDue")

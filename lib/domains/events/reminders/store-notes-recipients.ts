@@ -1,6 +1,7 @@
-import type { PendingThanks } from '#domains/events/feedback/schema'
+import type { PendingNotesEmails } from '#domains/events/feedback/schema'
 import {
   hadSeatOrCame,
+  hasGotNotesSql,
   isDueRequestedNotes,
   isInThanksWindow,
   notesArePublished,
@@ -23,12 +24,6 @@ export const acceptsNotesSql = (email: Prisma.Sql): Prisma.Sql => Prisma.sql`(${
   AND NOT EXISTS (SELECT FROM "Person" p WHERE p."email" = ${email} AND (p."removedAt" IS NOT NULL OR NOT p."wantsReminders"))
   AND ${email} NOT IN ${stoppedEmailsSql(Prisma.sql`e."id"`)})`
 
-/** SQL: whether any email with the notes of event `e` has gone to this address. */
-export const hasGotNotesSql = (email: Prisma.Sql): Prisma.Sql => Prisma.sql`(
-  EXISTS (SELECT FROM "NotesRequest" sent WHERE sent."eventId" = e."id" AND sent."email" = ${email} AND sent."sentAt" IS NOT NULL)
-  OR EXISTS (SELECT FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id"
-              WHERE p."email" = ${email} AND r."eventId" = e."id" AND r."thankedAt" IS NOT NULL))`
-
 /** SQL: rows of an address and one of its `Reason`s. */
 const reasonsSql = (eventId: string) => Prisma.sql`(
   SELECT p."email", CASE WHEN ${hadSeatOrCame} THEN 'guest' ELSE 'waitlist' END AS "reason" FROM ${unthanked(eventId)}
@@ -41,7 +36,7 @@ const reasonsSql = (eventId: string) => Prisma.sql`(
 export async function readRecipients(tx: Tx, eventId: string): Promise<Recipients> {
   const address = Prisma.sql`x."email"`
   const people = await tx.$queryRaw<Recipient[]>`
-    SELECT x."email", x."reasons", ${acceptsNotesSql(address)} AND NOT ${hasGotNotesSql(address)} AS "mayBeAdded"
+    SELECT x."email", x."reasons", ${acceptsNotesSql(address)} AND NOT ${hasGotNotesSql(Prisma.sql`e."id"`, address)} AS "mayBeAdded"
       FROM (SELECT "email", array_agg("reason") AS "reasons" FROM ${reasonsSql(eventId)} given GROUP BY "email") x, "Event" e
      WHERE e."id" = ${eventId}::uuid`
 
@@ -50,8 +45,8 @@ export async function readRecipients(tx: Tx, eventId: string): Promise<Recipient
   return { isPublished: false, isRecent: false, ...event, people }
 }
 
-export async function readNotesEmailBacklog(eventId: string): Promise<PendingThanks | null> {
-  const [times] = await db().$queryRaw<Pick<PendingThanks, 'isQueued' | 'waitsUntil'>[]>`
+export async function readNotesEmailBacklog(eventId: string): Promise<PendingNotesEmails | null> {
+  const [times] = await db().$queryRaw<Pick<PendingNotesEmails, 'isQueued' | 'waitsUntil'>[]>`
     SELECT ${notesAreQueued} AS "isQueued", ${waitsUntil} AS "waitsUntil" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
   if (!times) return null
 

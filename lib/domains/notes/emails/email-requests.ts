@@ -1,8 +1,8 @@
 import {
   hasStoppedNotes,
   isDueRequestedNotes,
-  mayEmailNotes,
-  notesMayBeEmailed,
+  mayEmailPublishedNotes,
+  publishedNotesMayBeEmailed,
   readNotesEmailTimes,
 } from '#domains/events/feedback/store'
 import { enqueueForGuestsAndList } from '#domains/events/invitations/commands-event-mails'
@@ -183,7 +183,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
     const subscriptionId = afterNo ? await findActiveSubscriptionId(db(), request.email) : null
     const isUnwanted = afterNo && (!subscriptionId || (await hasStoppedNotes(db(), event.id, request.email)))
-    if (!notes || isUnwanted || !(await mayEmailNotes(db(), event.id))) {
+    if (!notes || isUnwanted || !(await mayEmailPublishedNotes(db(), event.id))) {
       await markNotesRequestsUnsent(db(), request)
       return null
     }
@@ -230,7 +230,7 @@ async function markDueNotesRequestsSent(tx: Tx, eventId: string): Promise<{ requ
     WITH due AS (
       UPDATE "NotesRequest" q SET "sentAt" = clock_timestamp()
         FROM "Event" e
-       WHERE q."eventId" = ${eventId}::uuid AND e."id" = q."eventId" AND ${notesMayBeEmailed} AND ${isDueRequestedNotes}
+       WHERE q."eventId" = ${eventId}::uuid AND e."id" = q."eventId" AND ${publishedNotesMayBeEmailed} AND ${isDueRequestedNotes}
       RETURNING q."id", q."email", q."afterNo")
     SELECT DISTINCT ON ("email") "id" AS "requestId", "email" FROM due ORDER BY "email", "afterNo"`
 }

@@ -1,4 +1,4 @@
-import { mayEmailLink } from '#domains/events/feedback/store'
+import { mayEmailSharedOrPublishedNotes } from '#domains/events/feedback/store'
 import { stillAcceptsNotes } from '#domains/events/reminders/store-added-subscribers'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { isolateBidi } from '#domains/mail/render-html-and-text'
@@ -27,7 +27,7 @@ export const addedSubscriberMails: Pick<MailTemplates, 'notes-to-subscriber'> = 
 
     const { event } = request
     const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
-    if (!notes || !(await mayEmailLink(db(), event.id))) {
+    if (!notes || !(await mayEmailSharedOrPublishedNotes(db(), event.id))) {
       // A later save has begun another ten minutes. Its job emails them.
       await db().notesRequest.updateMany({ where: { id: requestId }, data: { sentAt: null } })
       return null

@@ -5,8 +5,8 @@ import {
   hasRated,
   hasStoppedNotes,
   markGuestUnthanked,
-  mayEmailLink,
-  mayEmailNotes,
+  mayEmailPublishedNotes,
+  mayEmailSharedOrPublishedNotes,
 } from '#domains/events/feedback/store'
 import { guestState, isOnWaitlist } from '#domains/events/rules-guest-state'
 import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
@@ -41,7 +41,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const isUnwanted =
       !rsvp.person.wantsReminders || (waited && !subscriptionId) || (await hasStoppedNotes(db(), event.id, to))
     const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
-    const mayEmail = waited ? mayEmailNotes : mayEmailLink
+    const mayEmail = waited ? mayEmailPublishedNotes : mayEmailSharedOrPublishedNotes
     if (!notes || isUnwanted || !(await mayEmail(db(), event.id))) {
       await (isUnwanted ? dropUnwantedThankYou(rsvpId, event.id) : markGuestUnthanked(db(), rsvpId))
       return null

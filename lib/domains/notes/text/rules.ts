@@ -220,8 +220,8 @@ function withFirstEmptyTopics({ reached, left }: SplitTopics, count: number): Sp
 }
 
 /**
- * A long draft loses the details of undiscussed topics, then all details, then the last undiscussed topics without items,
- * then its last plain notes, and only then its end.
+ * A long draft loses the details of undiscussed topics, then all details. If that isn't enough, the first of four ways to
+ * shorten it that can make it fit is used. Only then does it lose its end.
  */
 function blocksWithin(longest: number, whole: SplitTopics, blocksOf: (topics: SplitTopics) => string[]): string[] {
   const fits = (topics: SplitTopics) => blocksOf(topics).join('\n\n').length + 2 <= longest
@@ -230,14 +230,13 @@ function blocksWithin(longest: number, whole: SplitTopics, blocksOf: (topics: Sp
   if (complete) return blocksOf(complete)
 
   const { reached, left } = bare
-  const shortenings: ((count: number) => SplitTopics)[] = [
-    (count) => withFirstEmptyTopics(bare, count),
-    (count) => withFirstEmptyTopics(withFirstNotes(bare, count), 0),
-    // If dropping every plain note isn't enough, undiscussed topics go with their items, and the notes get that room.
-    (count) => ({ reached, left: left.slice(0, count) }),
-    (count) => withFirstNotes({ reached, left: [] }, count),
-  ]
-  const shorten = shortenings.find((one) => fits(one(0)))
+  const cutEmptyTopics = (count: number) => withFirstEmptyTopics(bare, count)
+  const cutPlainNotes = (count: number) => withFirstEmptyTopics(withFirstNotes(bare, count), 0)
+  // If dropping every plain note isn't enough, undiscussed topics go with their items, and the notes get that room.
+  const cutUndiscussedTopics = (count: number) => ({ reached, left: left.slice(0, count) })
+  const cutBoth = (count: number) => withFirstNotes({ reached, left: [] }, count)
+
+  const shorten = [cutEmptyTopics, cutPlainNotes, cutUndiscussedTopics, cutBoth].find((cut) => fits(cut(0)))
   if (!shorten) return truncateBlocks(blocksOf(withFirstNotes(bare, 0)), longest)
 
   const itemCount = [...reached, ...left].reduce((sum, { lines }) => sum + 1 + lines.length, 0)
