@@ -57,6 +57,8 @@ export type Size = {
   taps: number
   incomingVotes: number
   idleSeconds: number
+  /** How long a site rests before its memory is read again. */
+  restSeconds: number
 }
 
 /** The sizes for `npm run bench`. */
@@ -96,6 +98,7 @@ export const full: Size = {
   taps: 8,
   incomingVotes: 30,
   idleSeconds: 15,
+  restSeconds: 300,
 }
 
 /** `--quick`: a smoke test, whose times mean nothing. */
@@ -135,6 +138,7 @@ export const quick: Size = {
   taps: 2,
   incomingVotes: 5,
   idleSeconds: 2,
+  restSeconds: 1,
 }
 
 /** The context of a part. Resources opened through `stops` are always closed. */

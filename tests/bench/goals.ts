@@ -22,6 +22,10 @@ export const goals = {
   importGrowth: { kind: 'time', isRatio: true, atMost: 15 },
   /** No slower than the release, within the noise of a shared machine. */
   besideRelease: { kind: 'time', isRatio: true, atMost: 1.15 },
+  /** Beside the CPU time of a member's event page. */
+  longestBlock: { kind: 'time', isRatio: true, atMost: 4 },
+  /** Beside the release, whose allocator keeps more memory and so does less work. */
+  pageCpu: { kind: 'time', isRatio: true, atMost: 1.1 },
 
   /** A large community beside a small one. */
   pageStatements: { kind: 'count', isRatio: true, atMost: 1 },
@@ -38,4 +42,7 @@ export const goals = {
   boardScripts: { kind: 'size', atMost: 75 },
   /** In MB, after the rush of invited people. */
   peakMemory: { kind: 'size', atMost: 600 },
+  /** Beside 0.13.0. */
+  memoryAfterUse: { kind: 'size', isRatio: true, atMost: 0.85 },
+  memoryAfterRest: { kind: 'size', isRatio: true, atMost: 0.9 },
 } as const satisfies Record<string, Goal>

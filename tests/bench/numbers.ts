@@ -43,7 +43,7 @@ function runSide(name: string, run: Run): Promise<Figures> {
   })
 }
 
-function mediansOf(runs: readonly Figures[]): Figures {
+export function mediansOf(runs: readonly Figures[]): Figures {
   const names = Object.keys(runs[0] ?? {})
   return Object.fromEntries(names.map((name) => [name, median(runs.map((figures) => figures[name] ?? Number.NaN))]))
 }

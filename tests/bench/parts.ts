@@ -1,4 +1,5 @@
 import type { Part } from '#tests/bench/bench'
+import { measureBlocks } from '#tests/bench/blocks'
 import { measureBoard } from '#tests/bench/board'
 import { measureBytes } from '#tests/bench/bytes'
 import { measureCrowd } from '#tests/bench/crowd'
@@ -6,6 +7,7 @@ import { measureEvents } from '#tests/bench/events'
 import { measureHeap } from '#tests/bench/heap'
 import { measureImport } from '#tests/bench/import'
 import { measureLibrary } from '#tests/bench/library'
+import { measureMemory } from '#tests/bench/memory'
 import { measureNavigation } from '#tests/bench/navigation'
 import { measurePages } from '#tests/bench/pages'
 import { measureScreens } from '#tests/bench/screens'
@@ -21,7 +23,9 @@ export const parts: Readonly<Record<string, Part>> = {
   crowd: measureCrowd,
   bytes: measureBytes,
   board: measureBoard,
+  blocks: measureBlocks,
   heap: measureHeap,
+  memory: measureMemory,
   screens: measureScreens,
   statements: measureStatements,
   search: measureSearch,

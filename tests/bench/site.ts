@@ -5,7 +5,7 @@ import { pidOf } from '#lib/cli/serve/running'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import type { Bench } from '#tests/bench/bench'
 import { shellEnv } from '#tests/bench/clone'
-import { cpuSeconds, cpuSecondsWithChildren, peakMb } from '#tests/bench/cpu'
+import { cpuSeconds, cpuSecondsWithChildren, ownMb, peakMb } from '#tests/bench/cpu'
 import { startProgram } from '#tests/bench/program'
 import { isMonthly } from '#tests/support/community/meeting'
 import { freePort } from '#tests/support/network/ports'
@@ -27,6 +27,8 @@ export type Site = {
   databaseCpuSeconds(): Promise<number>
   /** The most resident memory that its process has had, in MB. */
   peakMb(): Promise<number>
+  /** The memory of its process and its PostgreSQL that can't be taken back without swap, in MB. */
+  ownMb(): Promise<number>
   /** Stops the process and starts a new one on the same port. */
   restart(): Promise<void>
 }
@@ -36,11 +38,16 @@ export type Site = {
  * @param via - returns a different database URL for the site, such as that of a proxy
  * @param clone - runs `npm start` in this folder, which installs and builds it, instead of our build
  * @param settings - more environment variables
+ * @param nodeOptions - more options for our build's Node
  */
 export async function openSite(
   bench: Bench,
   via?: (databaseUrl: string) => Promise<string>,
-  { clone, settings }: { clone?: string; settings?: Record<string, string> } = {},
+  {
+    clone,
+    settings,
+    nodeOptions = [],
+  }: { clone?: string; settings?: Record<string, string>; nodeOptions?: string[] } = {},
 ): Promise<Site> {
   const { stops } = bench
   const folder = await stops.open(() => makeSiteFolder('bench-'), removeSiteFolder, 5_000)
@@ -65,7 +72,13 @@ export async function openSite(
   }
   const command = clone
     ? ['npm', 'start']
-    : [process.execPath, '--disable-warning=ExperimentalWarning', ...heapOptionsOf(env), 'lib/cli/start.ts']
+    : [
+        process.execPath,
+        '--disable-warning=ExperimentalWarning',
+        ...heapOptionsOf(env),
+        ...nodeOptions,
+        'lib/cli/start.ts',
+      ]
   const start = () => startProgram(bench, command, { cwd: clone ?? root, env }, /Quorum is at/)
   let program = await start()
   // With npm in between, the site's process is not the one that we started.
@@ -78,6 +91,7 @@ export async function openSite(
     cpuSeconds: () => cpuSeconds(pid()),
     databaseCpuSeconds: () => cpuSecondsWithChildren(database.pid),
     peakMb: () => peakMb(pid()),
+    ownMb: async () => (await ownMb(pid())) + (await ownMb(database.pid)),
     restart: async () => {
       await program.stop()
       program = await start()

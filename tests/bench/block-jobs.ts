@@ -1,0 +1,99 @@
+import { randomUUID } from 'node:crypto'
+import { setTimeout as wait } from 'node:timers/promises'
+import { paths } from '#lib/paths'
+import { withDatabase } from '#tests/bench/community'
+import { addOrganizer } from '#tests/bench/members'
+import { meetingWithNotes, nextMeeting, type Site } from '#tests/bench/site'
+import { photoAsCover, visitorOf } from '#tests/bench/visitor'
+
+/** Prepares one run of a job, and returns the part that is measured. */
+export type Job = () => Promise<() => Promise<unknown>>
+
+type Notes = { notes: { markdown: string; revision: number } }
+
+const word = () => randomUUID().slice(0, 8)
+
+/** What organizers, guests and chats ordinarily ask of a site with the sample, by name. */
+export async function jobsOn(site: Site): Promise<Record<string, Job>> {
+  const organizer = visitorOf(site, await addOrganizer(site))
+  const [next, noted] = [await nextMeeting(site), await meetingWithNotes(site)]
+  const api = (id: string, rest: string) => `/api/organize/events/${id}/${rest}`
+  const query = (text: string, values: unknown[]) =>
+    withDatabase(site.databaseUrl, (client) => client.query(text, values))
+  const photo = await photoAsCover()
+
+  const page =
+    (path: string): Job =>
+    async () =>
+    () =>
+      organizer.get(path)
+
+  /** The site's name is in every preview, so a new one makes the site draw again. */
+  const preview =
+    (path: string): Job =>
+    async () => {
+      await query('UPDATE "Site" SET "name" = $1', [`Coffee Chat ${word()}`])
+      await organizer.get(paths.home())
+      return () => visitorOf(site).get(path)
+    }
+
+  const cover: Job = async () => {
+    await organizer.post(api(next.id, 'cover'), { action: 'shuffle' })
+    return () => visitorOf(site).get(paths.mailCover(next.id))
+  }
+
+  const upload: Job = async () => {
+    await organizer.post(api(noted.id, 'cover'), { action: 'remove' })
+    return () => organizer.post(api(noted.id, 'cover'), photo)
+  }
+
+  const qrCode: Job = async () => {
+    const place = { mode: 'in-person', place: 'Corner Cafe', timeZone: 'UTC' }
+    const time = { date: '2099-01-08', startTime: '18:00', endTime: '19:00' }
+    const { id } = await organizer.post<{ id: string }>('/api/organize/events', { title: word(), ...place, ...time })
+    await organizer.post(api(id, 'status'), { action: 'publish' })
+
+    const email = `${word()}@example.org`
+    return async () => {
+      await organizer.post(api(id, 'guests'), { action: 'add', name: 'Ana', email })
+      await waitForQrCode(site, email)
+    }
+  }
+
+  const publish: Job = async () => {
+    await organizer.post(api(noted.id, 'notes'), { action: 'unpublish' })
+    const { notes }: Notes = JSON.parse(await organizer.get(api(noted.id, 'notes')))
+    const saved = { action: 'publish', revision: notes.revision, markdown: `${notes.markdown}\n\n${word()}` }
+    return () => organizer.post(api(noted.id, 'notes'), saved)
+  }
+
+  const people = Array.from({ length: 500 }, (_, at) => `Guest ${at},guest${at}@example.org`)
+  const list = { text: ['Name,Email', ...people].join('\n'), consent: 'agreed', source: 'Our form', dryRun: true }
+
+  return {
+    'an event’s preview': preview(paths.eventPicture(next.slug)),
+    'the notes’ preview': preview(paths.notesPicture(noted.slug)),
+    'the site’s preview': preview(paths.picture()),
+    'a generated cover': cover,
+    'an email with a QR code': qrCode,
+    'a photo of 12 megapixels': upload,
+    Help: page(paths.help()),
+    'Help about the board': page(paths.help('board')),
+    'a search': page(paths.search('retries and timeouts')),
+    'the notes’ editor': page(paths.organizeNotes(noted.id)),
+    publishing: publish,
+    'an export': page(paths.api.export()),
+    'the preview of 500 people': async () => () => organizer.post(paths.api.import(), list),
+  }
+}
+
+async function waitForQrCode({ databaseUrl }: Site, email: string): Promise<void> {
+  const mail = await withDatabase(databaseUrl, async (client) => {
+    for (;;) {
+      const { rows } = await client.query('SELECT "html" FROM "LocalMail" WHERE "recipient" = $1', [email])
+      if (rows[0]) return rows[0] as { html: string }
+      await wait(20)
+    }
+  })
+  if (!mail.html.includes('data:image/png')) throw new Error('The email has no QR code.')
+}

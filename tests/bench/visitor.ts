@@ -1,0 +1,31 @@
+import sharp from 'sharp'
+import type { Site } from '#tests/bench/site'
+
+/** Someone who sends one request after another. Both functions fail unless the site accepts. */
+export type Visitor = {
+  get(path: string): Promise<string>
+  post<T = unknown>(path: string, body: object): Promise<T>
+}
+
+export function visitorOf({ url }: Site, cookie = ''): Visitor {
+  async function send(path: string, body?: object): Promise<string> {
+    const post = body && { method: 'POST', body: JSON.stringify(body) }
+    const answer = await fetch(url + path, { ...post, headers: { cookie, 'content-type': 'application/json' } })
+    const text = await answer.text()
+    if (!answer.ok) throw new Error(`${path} was answered with ${answer.status}: ${text.slice(0, 300)}`)
+    return text
+  }
+
+  return { get: (path) => send(path), post: async (path, body) => JSON.parse(await send(path, body)) }
+}
+
+/** The body that saves a cover of 12 megapixels and about 3 MB, as from a phone. */
+export async function photoAsCover(): Promise<object> {
+  const noise = { type: 'gaussian', mean: 128, sigma: 40 } as const
+  const small = await sharp({ create: { width: 1_000, height: 750, channels: 3, background: 'gray', noise } })
+    .png()
+    .toBuffer()
+  const photo = await sharp(small).resize(4_000, 3_000).jpeg({ quality: 80 }).toBuffer()
+
+  return { action: 'save', alt: 'A room', picture: photo.toString('base64') }
+}
