@@ -1,5 +1,5 @@
 import sharp, { type Sharp } from 'sharp'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { convertPictureToPngOrJpeg, resizePictureForStorage } from '#domains/site/pictures/queries'
 import { checkPictureMemory, checkPictureSize, pictureTypeOf, srcsetOf } from '#domains/site/pictures/rules'
 import type { NewPicture } from '#domains/site/pictures/store'
@@ -113,6 +113,28 @@ it('counts a picture with 16 bits double', async () => {
     return checkPictureMemory(await sharp(bytes).metadata(), 1000, 'picture').ok
   }
   expect([await fits('srgb'), await fits('rgb16')]).toEqual([true, false])
+})
+
+it('keeps 300 MB free beside the embedded database, but always takes ordinary JPEGs and PNGs', async () => {
+  const limit = vi.spyOn(process, 'constrainedMemory')
+  onTestFinished(() => {
+    limit.mockRestore()
+    vi.unstubAllEnvs()
+  })
+  const takes = async (picture: Sharp, spareMb: number, databaseUrl = '') => {
+    const bytes = await bytesOf(picture)
+    vi.stubEnv('DATABASE_URL', databaseUrl)
+    limit.mockImplementation(() => process.memoryUsage.rss() + spareMb * 1_000_000)
+    return (await resizePictureForStorage(bytes)).ok
+  }
+  const progressive = () => canvas(1_000, 1_000).jpeg({ progressive: true })
+
+  expect([await takes(progressive(), 290), await takes(progressive(), 320)]).toEqual([false, true])
+  expect(await takes(progressive(), 20, 'postgresql://db.example.org/quorum')).toBe(true)
+  expect([await takes(canvas(1_000, 1_000).jpeg(), 0), await takes(canvas(1_000, 1_000).png(), 0)]).toEqual([
+    true,
+    true,
+  ])
 })
 
 it('never says that a refused picture has as many pixels as are allowed', () => {

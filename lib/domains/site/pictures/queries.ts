@@ -73,13 +73,13 @@ async function decodeAndTransformPicture<T>(
   }
 }
 
-/** About how many bytes of memory the embedded PostgreSQL uses. */
-const databaseMemory = 100_000_000
+/** In bytes: what stays free beside the embedded PostgreSQL, for it, the system and a proxy. */
+const reservedMemory = 300_000_000
 
 /** The bytes left of the machine's or container's memory. Not `process.availableMemory`, which counts cached files as used. */
 function freeMemory(): number {
   const limit = usableMemory()
-  return limit - process.memoryUsage.rss() - (process.env.DATABASE_URL ? 0 : databaseMemory)
+  return limit - process.memoryUsage.rss() - (process.env.DATABASE_URL ? 0 : reservedMemory)
 }
 
 const within = (side: number) => ({ width: side, height: side, fit: 'inside', withoutEnlargement: true }) as const
