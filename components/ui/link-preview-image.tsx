@@ -31,12 +31,12 @@ export type LinkPreviewContent = {
   rim?: string
 }
 
-/** A PNG or JPEG file with its size in pixels. */
+/** A PNG or JPEG file that we have encoded, with its size in pixels. Never pass an upload as it came. */
 type Image = { bytes: Uint8Array; type: string; width: number; height: number }
 
 /**
  * The preview's pictures. The SVG `generatedCover` fills the background, unless there is an uploaded `cover`, which is
- * drawn on the accent color.
+ * drawn on the accent color. It is the only SVG, and has no user's text.
  */
 type Images = { logo?: Image | null; cover?: Image | null; generatedCover?: string }
 
@@ -256,6 +256,8 @@ const dataUrl = (type: string, content: Uint8Array | string) =>
 type ContainedImageProps = { image: Image; width: number; height: number; style: CSSProperties }
 
 function ContainedImage({ image, width, height, style }: ContainedImageProps): ReactNode {
+  if (!['image/png', 'image/jpeg'].includes(image.type)) throw new Error(`A preview can’t contain ${image.type}.`)
+
   const scale = Math.min(width / image.width, height / image.height)
   return (
     // biome-ignore lint/performance/noImgElement: this is drawn into a picture

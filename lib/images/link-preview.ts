@@ -6,6 +6,7 @@ import type { ReactElement } from 'react'
 import { clientHasEtag } from '#lib/http/feed-response'
 import { lruCache } from '#lib/lru'
 import { t } from '#lib/translation/t'
+import { canDrawPictures } from './can-draw.ts'
 import { loadSharp } from './load-sharp.ts'
 
 /** The size that other sites expect of a link preview. */
@@ -59,9 +60,15 @@ function enqueueRender<T>(work: () => Promise<T>): Promise<T> | null {
   return result
 }
 
+/**
+ * Draws with sharp, which works in another thread. Next's own renderer keeps every vote waiting for a second, so it only serves
+ * where sharp can't run. sharp passes SVG to native code: `element` must have no picture that a user could have written.
+ */
 export async function renderPreviewPng(element: ReactElement, size = pictureSize): Promise<ArrayBuffer> {
   fonts ??= readFonts()
-  return new ImageResponse(element, { ...size, fonts: await fonts }).arrayBuffer()
+  const renderer = (await canDrawPictures()) ? 'sharp' : 'resvg'
+
+  return new ImageResponse(element, { ...size, fonts: await fonts, renderer }).arrayBuffer()
 }
 
 /** The size limit of a preview picture. WhatsApp may leave out a larger one. */
@@ -79,7 +86,7 @@ async function compressIfLarge(png: ArrayBuffer): Promise<Blob> {
 
 /**
  * Responds with a PNG or JPEG. Caches keep it for five minutes and then revalidate it by ETag, because its content
- * changes. Responds with 503 when too many are requested at once, because rendering blocks the event loop.
+ * changes. Responds with 503 when too many are requested at once, because each takes much CPU time.
  * @param facts - everything that the picture shows; the cache key and ETag are derived from it
  */
 export async function respondWithPreview(

@@ -12,6 +12,7 @@ import { commandLineOfSite } from '#tests/own-sites/support/command-line'
 import { linkPackages } from '#tests/own-sites/support/running-clone'
 import { awaitConfirmLink, awaitSeatMail } from '#tests/support/browser/guest'
 import { commitAll, type InstalledSite, installSite, pack } from '#tests/support/sites/installed'
+import { isDrawnBySharp } from '#tests/support/sites/is-drawn-by-sharp'
 import { monthlyMeeting } from '#tests/support/sites/site'
 
 /** Requests a seat, confirms it with the emailed link, and receives the invitation. */
@@ -54,6 +55,8 @@ test('a packed site installs into an empty folder, takes an RSVP and imports a w
   const help = [paths.help('board'), paths.help('decisions'), paths.helpPicture('phone.png')]
   for (const path of [paths.resources(), paths.about(), paths.picture(), '/favicon.ico', ...help])
     expect((await fetch(site.url + path)).status, path).toBe(200)
+  // If Next doesn't find sharp, it silently takes a renderer that blocks the server.
+  expect(isDrawnBySharp(Buffer.from(await (await fetch(site.url + paths.picture())).arrayBuffer()))).toBe(true)
 })
 
 // npm clones the repository, installs its dependencies and runs its scripts. Ours are a gigabyte, so this repository has none,

@@ -5,6 +5,7 @@ import { eventPreviewContent, notesPreviewContent } from '#components/events/lin
 import { isInSiteFonts, type LinkPreviewContent, LinkPreviewImage } from '#components/ui/link-preview-image.tsx'
 import { canDrawText, drawText } from '#lib/images/draw-text'
 import { renderPreviewPng } from '#lib/images/link-preview'
+import { isDrawnBySharp } from '#tests/support/sites/is-drawn-by-sharp'
 
 // @not-in-check because it draws many pictures.
 
@@ -73,6 +74,17 @@ describe('a link preview', () => {
     [900, 1000],
   ])('is rendered for %d of %d people', async (filled, total) => {
     await draw({ filled, total })
+  })
+
+  it('is drawn by sharp, which leaves the event loop free', async () => {
+    expect(isDrawnBySharp(await draw({}))).toBe(true)
+  })
+
+  it.each(['logo', 'cover'])('takes no SVG as its %s, since sharp would run it through native code', async (place) => {
+    const bytes = Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>')
+    const images = { [place]: { bytes, type: 'image/svg+xml', width: 9, height: 9 } }
+
+    await expect(renderPreviewPng(LinkPreviewImage(facts, images))).rejects.toThrow('image/svg+xml')
   })
 
   it('changes when one more seat is taken', async () => {
