@@ -3,12 +3,12 @@ import { inOrder, type Plan } from '#tests/season/plan'
 import { becomeRegular, rsvpToNext } from '#tests/season/steps-empty-seat'
 import { moveServer } from '#tests/season/steps-restore'
 import * as time from '#tests/season/steps-time'
-import { storeWithOldRules } from '#tests/season/steps-zone-rules'
+import { scheduleMessage, storeWithOldRules } from '#tests/season/steps-zone-rules'
 import { names } from '#tests/season/world'
 
 const [regular, guest] = names
 
-/** Two people get invites with outdated instants, and the hourly job corrects them. */
+/** Two people get invites with outdated instants, and the hourly job corrects them, and a scheduled message. */
 export const zoneRulePlans: fc.Arbitrary<Plan> = fc.record({
   settings: fc.constant({ mode: 'in-person', repeat: 'weekly', capacity: 2 }),
   titles: fc.constant({ series: 'Coffee Chat #1', single: 'Picnic' }),
@@ -16,6 +16,7 @@ export const zoneRulePlans: fc.Arbitrary<Plan> = fc.record({
     storeWithOldRules,
     becomeRegular(regular),
     rsvpToNext(guest),
+    scheduleMessage,
     time.startWorker,
     moveServer,
     time.lastDay,

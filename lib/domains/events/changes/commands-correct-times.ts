@@ -64,6 +64,7 @@ async function correctTogether(tx: Tx, ids: string[]): Promise<void> {
 async function correctEvent(tx: Tx, before: Event, instants: Instants, now: Date): Promise<Event> {
   const after = await store.saveCorrectedInstants(tx, before, instants, now)
   await store.shiftSentReminders(tx, before, after)
+  await store.shiftScheduledMessages(tx, before, after)
   await restartQueuedThankYouJob(tx, after.id)
 
   if (now < after.overAt) {

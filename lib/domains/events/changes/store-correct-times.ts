@@ -1,3 +1,4 @@
+import { enqueueMessageJob } from '#domains/events/messages/store'
 import type { Instants, StoredTimes } from '#domains/events/rules-corrected-times'
 import { offersEndMs } from '#domains/events/seats-and-waitlist/rules'
 import { sqlInterval } from '#domains/events/store'
@@ -52,6 +53,19 @@ export async function shiftSentReminders(tx: Tx, before: Event, after: Event): P
     UPDATE "Rsvp" SET "weekReminder" = "weekReminder" + ${shift}, "dayReminder" = "dayReminder" + ${shift},
       "hourReminder" = "hourReminder" + ${shift}
      WHERE "eventId" = ${after.id}::uuid AND coalesce("weekReminder", "dayReminder", "hourReminder") IS NOT NULL`
+}
+
+/**
+ * Moves the messages that haven't begun to go out, also those that came due while the site was down. One to send now has the
+ * time of its last save, and stays.
+ */
+export async function shiftScheduledMessages(tx: Tx, before: Event, after: Event): Promise<void> {
+  const shifted = await tx.$queryRaw<{ id: string; sendAt: Date }[]>`
+    UPDATE "GuestMessage" SET "sendAt" = "sendAt" + ${sqlInterval(+after.startsAt - +before.startsAt)}
+     WHERE "eventId" = ${after.id}::uuid AND "sendAt" <> "updatedAt" AND "reached" IS NULL AND "finishedAt" IS NULL
+    RETURNING "id", "sendAt"`
+
+  for (const { id, sendAt } of shifted) await enqueueMessageJob(tx, id, sendAt)
 }
 
 /** An offer that lasts until two hours before the start has promised a seat. With a later start, it would expire instead. */

@@ -9,7 +9,6 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Event, GuestMessage } from '#lib/db/generated/client'
-import { enqueueJob } from '#lib/jobs/queue'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -92,8 +91,7 @@ export async function saveOrSendMessage(actor: Actor, input: MessageInput): Prom
     const message = { subject, markdown, tree, audience: encodeAudience(input), sendAt: sendAt.value }
     await store.saveMessage(tx, { id, eventId }, message, now)
 
-    if (sendAt.value)
-      await enqueueJob(tx, 'send-message', { messageId: id }, { key: `message:${id}`, runAt: sendAt.value })
+    if (sendAt.value) await store.enqueueMessageJob(tx, id, sendAt.value)
     if (intent === 'try')
       await enqueueMail(tx, { kind: 'guest-message', to: actor.email, payload: { messageId: id, test: true } })
 

@@ -9,6 +9,7 @@ import { db, type Tx } from '#lib/db/client'
 import { type GuestMessage, Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
 import { prepared } from '#lib/db/prepared-statements'
+import { enqueueJob } from '#lib/jobs/queue'
 import { audienceFilterOf } from './rules.ts'
 
 /** A message's recipient, and why they get it. A guest of the previous event has only `email` set. */
@@ -145,6 +146,11 @@ export async function saveMessage(
   const data = { ...text, tree: asPrismaJson(text.tree), updatedAt: now }
   const update = { ...data, revision: { increment: 1 } }
   await tx.guestMessage.upsert({ where: { id }, create: { id, eventId, ...data, revision: 1 }, update })
+}
+
+/** Replaces the message's earlier job, if it has one. */
+export function enqueueMessageJob(tx: Tx, id: string, sendAt: Date): Promise<void> {
+  return enqueueJob(tx, 'send-message', { messageId: id }, { key: `message:${id}`, runAt: sendAt })
 }
 
 export async function unscheduleMessage(tx: Tx, id: string): Promise<void> {

@@ -14,6 +14,7 @@ import { valued } from '#tests/support/community/factories'
 // tests/fixtures/releases/README.md describes the events that 0.12.0 stored an hour late.
 
 const timeZone = 'America/Vancouver'
+const scheduledSubject = 'See you tonight'
 
 async function openOnReleaseDay(url: string): Promise<void> {
   onTestFinished(await installClock(url))
@@ -37,7 +38,7 @@ async function readWhatStays() {
   return {
     otherEvents: await db().event.findMany({ where: { NOT: { timeZone } }, orderBy }),
     seats: await db().rsvp.findMany({ select: { id: true, status: true, queuedAt: true, cameAt: true }, orderBy }),
-    messages: await db().guestMessage.findMany({ orderBy }),
+    messages: await db().guestMessage.findMany({ where: { subject: { not: scheduledSubject } }, orderBy }),
   }
 }
 
@@ -52,6 +53,11 @@ it('upgrades a 0.12.0 backup with a Vancouver series, its guests and a past even
 
   await expectVancouverEventsAt('-07:00')
   expect(await readWhatStays()).toEqual(before)
+  const noon = new Date('2027-01-14T12:00-07:00')
+  const { id, sendAt } = await db().guestMessage.findFirstOrThrow({ where: { subject: scheduledSubject } })
+  const jobs = await db().$queryRaw`SELECT run_at FROM graphile_worker.jobs WHERE key = ${`message:${id}`}`
+  expect([sendAt, jobs]).toEqual([noon, [{ run_at: noon }]])
+
   const recipients = (await outbox()).slice(known).map(({ recipient }) => recipient)
   expect(recipients.sort()).toEqual(['lara@example.org', 'reg@example.org'])
 

@@ -2,6 +2,8 @@ import { expect, it } from 'vitest'
 import { correctEventTimes } from '#domains/events/changes/commands-correct-times'
 import { cancelEvent, patchEvent, restoreEvent } from '#domains/events/edit/commands'
 import { enqueueThankYouJob } from '#domains/events/feedback/store'
+import { saveOrSendMessage } from '#domains/events/messages/commands'
+import { messageBody } from '#domains/events/messages/schema'
 import { updateOrganizerCalendars } from '#domains/events/reminders/commands-organizers'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { sendSeatOffers } from '#domains/events/seats-and-waitlist/commands'
@@ -65,6 +67,20 @@ async function aLateSeries() {
   await db().$executeRaw`UPDATE "Event" SET "startsAt" = "startsAt" + '1 hour', "endsAt" = "endsAt" + '1 hour'`
   return { olga, dates }
 }
+
+/** A message to the guests with a seat, and its job. */
+async function aScheduledMessage({ id: eventId }: Event, sendAt: Date) {
+  const text = { subject: 'Mugs', markdown: '', tree: { type: 'root', children: [] }, audience: ['going'] }
+  const updatedAt = shifted(new Date(), -day)
+  const message = await db().guestMessage.create({ data: { id: newId(), eventId, ...text, sendAt, updatedAt } })
+
+  await enqueueJob(db(), 'send-message', { messageId: message.id }, { key: `message:${message.id}`, runAt: sendAt })
+  return message
+}
+
+const messageJobs = () =>
+  db().$queryRaw`SELECT run_at FROM graphile_worker.jobs WHERE task_identifier = 'send-message' ORDER BY id`
+const messageMails = async () => (await outbox()).filter(({ kind }) => kind === 'guest-message')
 
 it('corrects once with two servers, and emails only those who have an invite', async () => {
   const event = await aLateEvent({ capacity: 2 })
@@ -154,7 +170,7 @@ it.each([1, 4])('still reports an edit whose email was waiting, to a guest of %i
   expect(await lastText(ana)).toContain('clock rules')
 })
 
-it('keeps messages, check-ins, sent reminders and the seat that an offer promised', async () => {
+it('keeps sent messages, check-ins, sent reminders and the seat that an offer promised', async () => {
   const event = await aLateEvent({ capacity: 1 }, -hour)
   const ana = await aGuest('Ana', event)
   const bo = await aGuest('Bo', event)
@@ -162,7 +178,7 @@ it('keeps messages, check-ins, sent reminders and the seat that an offer promise
   await db().rsvp.updateMany({ where: { personId: ana.id }, data: { cameAt, hourReminder: event.startsAt } })
   const waiting = await db().rsvp.findFirstOrThrow({ where: { personId: bo.id } })
   await sendSeatOffers(db(), [waiting.id], shifted(event.startsAt, -2 * hour), (mails) => enqueueMails(db(), mails))
-  const text = { subject: 'Mugs', markdown: '', tree: {}, onRsvpPage: true, sendAt: shifted(right.startsAt, -day) }
+  const text = { subject: 'Mugs', markdown: '', tree: {}, onRsvpPage: true, sendAt: cameAt, finishedAt: cameAt }
   const message = await db().guestMessage.create({ data: { id: newId(), eventId: event.id, ...text } })
 
   await correctEventTimes()
@@ -173,6 +189,58 @@ it('keeps messages, check-ins, sent reminders and the seat that an offer promise
   ])
   expect(await lastText(bo)).toContain('Accept by')
   expect(await db().guestMessage.findMany()).toEqual([message])
+})
+
+it.each([
+  ['published', hour],
+  ['published', -hour],
+  ['cancelled', hour],
+  ['draft', hour],
+] as const)(
+  'moves a scheduled message and its job once, with a %s event that is %i ms late',
+  async (status, lateMs) => {
+    const event = await aLateEvent({ status }, lateMs)
+    const message = await aScheduledMessage(event, shifted(event.startsAt, -30 * minute))
+
+    await Promise.all([correctEventTimes(), correctEventTimes()])
+
+    const sendAt = shifted(right.startsAt, -30 * minute)
+    expect(await db().guestMessage.findMany()).toEqual([{ ...message, sendAt }])
+    expect(await messageJobs()).toEqual([{ run_at: sendAt }])
+  },
+)
+
+it.each([
+  ['sends a message at once whose new time has passed', 30 * minute, hour, 1],
+  ['holds a message that came due too early while the site was down', -30 * minute, -hour, 0],
+])('%s', async (_name, dueInMs, lateMs, count) => {
+  const event = await aLateEvent({}, lateMs)
+  await aGuest('Ana', event)
+  await aScheduledMessage(event, shifted(new Date(), dueInMs))
+
+  await correctEventTimes()
+  await runDueJobs()
+
+  expect(await messageMails()).toHaveLength(count)
+})
+
+it('leaves a draft, a message that is going out, one to send now, and one of another event', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  const event = await aLateEvent({}, -hour)
+  await aGuest('Ana', event)
+  const text = { eventId: event.id, subject: 'Mugs', markdown: 'Bring one.', going: true }
+  for (const intent of ['save', 'send'])
+    valued(await saveOrSendMessage(olga, messageBody.parse({ ...text, id: newId(), intent })))
+  const { id } = await aScheduledMessage(event, shifted(new Date(), -minute))
+  await db().guestMessage.update({ where: { id }, data: { reached: 'ana@example.org' } })
+  await aScheduledMessage(await aLateEvent({}, 0), right.startsAt)
+  const read = async () => [await db().guestMessage.findMany({ orderBy: { id: 'asc' } }), await messageJobs()]
+  const before = await read()
+
+  await correctEventTimes()
+
+  expect(await reread(event)).toMatchObject(right)
+  expect(await read()).toEqual(before)
 })
 
 it('moves a scheduled thank-you', async () => {
