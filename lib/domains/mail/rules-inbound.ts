@@ -215,13 +215,17 @@ const sendGridReport = makeProviderJsonParser(
   },
 )
 
+const sesFields = z.object({
+  notificationType: z.string().optional(),
+  /** A configuration set writes this instead of `notificationType`. */
+  eventType: z.string().optional(),
+  content: text,
+  mail: z.object({ messageId: text }).optional(),
+  bounce: z.object({ bouncedRecipients: z.array(z.object({ status: text, diagnosticCode: text })) }).optional(),
+})
+
 const fromSes = makeProviderJsonParser(
-  z.object({
-    notificationType: z.string(),
-    content: text,
-    mail: z.object({ messageId: text }).optional(),
-    bounce: z.object({ bouncedRecipients: z.array(z.object({ status: text, diagnosticCode: text })) }).optional(),
-  }),
+  sesFields.refine(({ notificationType, eventType }) => (notificationType ?? eventType) !== undefined),
   ({ notificationType, content, mail, bounce }) => {
     const ids = idsIn(mail?.messageId ?? '')
     // SES reports out-of-office replies as bounces without a status, so skip those.
@@ -232,12 +236,18 @@ const fromSes = makeProviderJsonParser(
   },
 )
 
+/** What SES posts, instead of JSON, when a configuration set gets its topic. */
+const sesTopicTest = /^Successfully validated SNS topic/
+
 const fromSns = makeProviderJsonParser(
   z.object({ Type: z.string(), Message: z.string(), SubscribeURL: text }),
-  async ({ Type, Message, SubscribeURL }): Promise<InboundPost> =>
-    Type === 'SubscriptionConfirmation'
-      ? { kind: 'refused', refusal: 'unconfirmed', confirmUrl: SubscribeURL.slice(0, 2_000) }
-      : ((await fromSes(parseJson(Message))) ?? unreadable),
+  async ({ Type, Message, SubscribeURL }): Promise<InboundPost> => {
+    if (Type === 'SubscriptionConfirmation')
+      return { kind: 'refused', refusal: 'unconfirmed', confirmUrl: SubscribeURL.slice(0, 2_000) }
+    if (sesTopicTest.test(Message)) return report([])
+
+    return (await fromSes(parseJson(Message))) ?? unreadable
+  },
 )
 
 /** Refuses Resend's webhook as incomplete: it lacks the message, which is only available through Resend's API. */

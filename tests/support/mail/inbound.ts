@@ -136,6 +136,10 @@ export function parsedPosts(raw: string): Record<string, Post> {
 /** The providers' own reports that an email failed for good or, unless `final`, that it did not. */
 export const reportPosts = (id: string, status: string, final = true): Record<string, Post> => {
   const said = `550 ${status} Refused`
+  const sesBounce = {
+    mail: { messageId: id },
+    bounce: { bouncedRecipients: [final ? { status, diagnosticCode: `smtp; ${said}` } : {}] },
+  }
   return {
     'Mailgun’s report': asJson({
       'event-data': {
@@ -156,10 +160,7 @@ export const reportPosts = (id: string, status: string, final = true): Record<st
       Details: `smtp;${said}`,
       Metadata: { mail: id },
     }),
-    'Amazon SES’s report': bySns({
-      notificationType: 'Bounce',
-      mail: { messageId: id },
-      bounce: { bouncedRecipients: [final ? { status, diagnosticCode: `smtp; ${said}` } : {}] },
-    }),
+    'Amazon SES’s report': bySns({ notificationType: 'Bounce', ...sesBounce }),
+    'Amazon SES’s report from a configuration set': bySns({ eventType: 'Bounce', ...sesBounce }),
   }
 }

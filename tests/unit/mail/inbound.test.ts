@@ -57,6 +57,25 @@ it.each(Object.entries(reportPosts(id, '4.2.0', false)))(
   },
 )
 
+it.each([
+  ['Complaint', { complaint: { complainedRecipients: [{ emailAddress: from }] } }],
+  ['Delivery', { delivery: { recipients: [from], smtpResponse: '250 2.6.0 Message received' } }],
+  ['DeliveryDelay', { deliveryDelay: { delayedRecipients: [{ status: '4.4.1', diagnosticCode: 'smtp; 421' }] } }],
+  ['Send', { send: {} }],
+  ['Open', { open: {} }],
+  ['Rendering Failure', { failure: {} }],
+])('takes %s from a configuration set of Amazon SES, and sees no bounce', async (eventType, details) => {
+  expect(await read(bySns({ eventType, mail: { messageId: id }, ...details }))).toEqual({ kind: 'report', bounces: [] })
+})
+
+it('takes the text with which Amazon SES tries a configuration set’s topic', async () => {
+  const post = asJson({
+    Type: 'Notification',
+    Message: 'Successfully validated SNS topic for Amazon SES event publishing.',
+  })
+  expect(await read(post)).toEqual({ kind: 'report', bounces: [] })
+})
+
 it('does not trust a sender that the provider found forged', async () => {
   for (const post of Object.values(rawPosts(`Authentication-Results: example.org; dmarc=fail\r\n${no}`)))
     expect(await read(post)).toMatchObject({ kind: 'email', from: null })
@@ -69,6 +88,7 @@ it.each([
   [{ body: 'Hello: world', type: 'message/rfc822' }, { refusal: 'unreadable' }],
   [asJson({ from }), { refusal: 'unreadable' }],
   [asMultipart({ attachment: 'x', email: from }), { refusal: 'unreadable' }],
+  [bySns({ mail: { messageId: id } }), { refusal: 'unreadable' }],
   [asJson({ type: 'email.received' }), { refusal: 'incomplete' }],
   [bySns({ notificationType: 'Received' }), { refusal: 'incomplete' }],
   [
