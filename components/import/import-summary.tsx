@@ -12,7 +12,7 @@ import { SkippedItemsAndWarnings } from './new-and-skipped-item-lists.tsx'
 type Props = { report: Report; options: ImportOptions }
 
 export function ImportSummary({ report, options: { consent, eventId, publicLinks } }: Props): ReactNode {
-  const { added, items, boards } = report
+  const { added, items, boards, isExport } = report
   const isPeople = items.length === 0
   const asks = isPeople && consent === 'ask'
   const hasSuggestions = added.resource > 0 && report.unconfirmedLinkCount > 0 && !publicLinks
@@ -34,6 +34,7 @@ export function ImportSummary({ report, options: { consent, eventId, publicLinks
     <>
       <Notice tone="success" title={titleOf(report, asks)}>
         {asks ? t('They join the list when they confirm.') : t('We didn’t send any email.')}
+        {isExport ? ` ${t('If a time zone’s rules have changed, we’ll send corrected calendar invites.')}` : null}
         {hasSuggestions ? ` ${t('Bookmarks and tables of links wait under Suggestions.')}` : null}
       </Notice>
       <div className="flex flex-wrap gap-3">

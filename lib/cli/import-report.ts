@@ -100,12 +100,19 @@ export function formatImportReport(report: Report, options: ImportOptions, usesS
   return lines.map((line) => line.replace(/\p{Cc}/gu, ' ')).join('\n')
 }
 
-function formatImportSummary({ counts, added }: Report, { consent }: ImportOptions, isPeople: boolean): string {
+function formatImportSummary(
+  { counts, added, isExport }: Report,
+  { consent }: ImportOptions,
+  isPeople: boolean,
+): string {
   if (isPeople && consent === 'ask')
     return `The site emails your request to ${formatPeopleCount(counts.new)} while it runs.`
   // A list would otherwise be joined with the "and" of the site's language.
   const items = inLanguage('en-US', () => formatAddedCounts(added))
-  return `Imported ${isPeople ? formatPeopleCount(counts.new) : items || 'nothing new'}. No email was sent.`
+  const summary = `Imported ${isPeople ? formatPeopleCount(counts.new) : items || 'nothing new'}. No email was sent.`
+  return isExport
+    ? `${summary} If a time zone’s rules have changed, the site sends corrected calendar invites.`
+    : summary
 }
 
 function formatPeopleReport({ found, problems, headers, columns, statusColumns, undecided, rows }: Report): string[] {

@@ -36,7 +36,7 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
         lead={
           event
             ? t('Add people to “{title}”.', { title: event.title })
-            : t('Bring your people and your past. We send no email unless you ask.')
+            : t('Bring your people and your past. We send no email unless you ask, except to correct calendar invites.')
         }
       />
       <noscript>
