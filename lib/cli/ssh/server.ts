@@ -24,7 +24,7 @@ export type Server = {
 
 /** How to upgrade a site that deploy doesn't manage, by the `way` that it was installed. */
 const otherWays = (folder: string): Facts => ({
-  clone: `has a clone. To upgrade it, run there as root: cd ${folder} && sudo -u quorum git pull && systemctl reload quorum`,
+  clone: `has a clone. To upgrade it, run there as root: cd ${folder} && sudo -u quorum git pull && systemctl reload-or-restart quorum`,
   container:
     'runs Quorum in a container. To upgrade it, run in its clone: git pull && docker compose up --build --wait. Without a clone, see docs/container.md.',
   unmanaged: `has a site in ${folder} that systemd doesn’t start. Finish its setup there: cd ${folder} && sudo npx quorum setup`,

@@ -67,7 +67,7 @@ it.each([
   ],
   ['another system', { system: 'fedora', release: '44' }, /Problem +System/],
   ['no sudo', { mayBecomeRoot: '' }, /has no sudo/],
-  ['a clone', { way: 'clone' }, /Nothing was changed.*git pull && systemctl reload quorum/],
+  ['a clone', { way: 'clone' }, /Nothing was changed.*git pull && systemctl reload-or-restart quorum/],
   ['a container', { way: 'container' }, /Nothing was changed.*docker compose up/],
   ['a newer version', serverWith('99.0.0', {}), /runs version 99.0.0.*--force/s],
   ['a full disk before an upgrade', { ...serverWith('0.8.0', {}), free: 1 }, /Make room for 1.0 GB/],

@@ -74,3 +74,8 @@ it('fly.toml names its Dockerfile, so that `fly launch` does not scan the clone'
   const [, file = ''] = /^\[build\]\n +dockerfile = "(.+)"$/m.exec(readFileSync('fly.toml', 'utf8')) ?? []
   expect(existsSync(file)).toBe(true)
 })
+
+it('advises no plain reload, which systemd refuses for a stopped unit', () => {
+  const files = globSync(['README.md', 'docs/**/*.md', 'lib/cli/**/*.*'])
+  expect(files.filter((file) => /systemctl\s+reload\s/.test(readFileSync(file, 'utf8')))).toEqual([])
+})
