@@ -191,7 +191,7 @@ test(
     const flags =
       '--domain meet.example.org --smtp 127.0.0.1:2525 --from hello@example.org --organizer olga@example.org --yes'
     const setUp = await server.must(
-      `echo you:secret | chpasswd && npm install ./*.tgz && sudo npx quorum setup ${flags}`,
+      `echo you:secret | chpasswd && npm install --prefix . ./*.tgz && sudo npx quorum setup ${flags}`,
     )
     await https(server, 'olga', '/api/sign-in/link', { token: tokenAfter('sign-in/link', setUp), name: 'Olga' })
     const settings = server.read('/etc/quorum.env')
