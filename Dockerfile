@@ -20,6 +20,7 @@ RUN install --directory --owner node --group node /data && ln -s /app/lib/cli/co
   && ln -s /app/lib/cli/container/entrypoint.sh /usr/local/bin/entrypoint
 COPY --from=postgres /opt/programs /opt/programs
 COPY --from=build /app /app
+COPY LICENSE /app/
 COPY lib/cli/container/entrypoint.sh /app/lib/cli/container/
 # With glibc's default number of arenas, the memory of converted pictures is not given back.
 ENV NODE_ENV=production HOST=0.0.0.0 PORT=3000 QUORUM_DATA=/data QUORUM_PROGRAMS=/opt/programs MALLOC_ARENA_MAX=2

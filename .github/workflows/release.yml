@@ -28,11 +28,11 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME, but package.json has version $version."
             exit 1
           fi
-      - name: Packs the site, with the files that Compose needs
+      - name: Packs the site, with the files for Compose and the proxy
         run: |
           mkdir "$RUNNER_TEMP/files"
           npm pack --ignore-scripts=false --pack-destination "$RUNNER_TEMP/files"
-          cp compose.yaml "$RUNNER_TEMP/files"
+          cp compose.yaml lib/cli/deploy/{Caddyfile,caddy-restart.conf,earlier-domain.caddy,nginx.conf} "$RUNNER_TEMP/files"
           # GitHub renames a release's file that begins with a dot.
           cp .env.example "$RUNNER_TEMP/files/quorum.env.example"
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0

@@ -75,6 +75,15 @@ it('fly.toml names its Dockerfile, so that `fly launch` does not scan the clone'
   expect(existsSync(file)).toBe(true)
 })
 
+it('the image has the license', () => {
+  expect(
+    readFileSync('Dockerfile', 'utf8')
+      .split(/^FROM /m)
+      .at(-1),
+  ).toMatch(/^COPY LICENSE \/app\/$/m)
+  expect(readFileSync('.dockerignore', 'utf8')).toMatch(/^!LICENSE$/m)
+})
+
 it('advises no plain reload, which systemd refuses for a stopped unit', () => {
   const files = globSync(['README.md', 'docs/**/*.md', 'lib/cli/**/*.*'])
   expect(files.filter((file) => /systemctl\s+reload\s/.test(readFileSync(file, 'utf8')))).toEqual([])

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
@@ -49,6 +49,26 @@ it('refuses a tag that differs from the version', () => {
     status: 1,
     stdout: '::error::The tag is v1.3.0, but package.json has version 1.2.0.\n',
   })
+})
+
+it('releases the files that the steps without a clone name', () => {
+  const folder = fakePrograms({ npm: 'true' })
+  const env = { NODE_ENV: 'test' as const, PATH: folder + delimiter + process.env.PATH, RUNNER_TEMP: folder }
+  const { run } = jobs.package.steps.find((step: Step) => step.run?.includes('npm pack'))
+
+  expect(spawnSync('bash', ['-eo', 'pipefail', '-c', run], { env }).status).toBe(0)
+
+  const files = readdirSync(join(folder, 'files')).sort()
+  expect(files).toEqual([
+    'Caddyfile',
+    'caddy-restart.conf',
+    'compose.yaml',
+    'earlier-domain.caddy',
+    'nginx.conf',
+    'quorum.env.example',
+  ])
+  const steps = /^## Without a clone$.*?^## /ms.exec(readFileSync('docs/container.md', 'utf8'))?.[0]
+  for (const file of files) expect(steps).toContain(file)
 })
 
 it('pushes the image under the repository’s name in lower case, and then makes the release', () => {
