@@ -22,8 +22,9 @@ COPY --from=postgres /opt/programs /opt/programs
 COPY --from=build /app /app
 COPY LICENSE /app/
 COPY lib/cli/container/entrypoint.sh /app/lib/cli/container/
-# With glibc's default number of arenas, the memory of converted pictures is not given back.
-ENV NODE_ENV=production HOST=0.0.0.0 PORT=3000 QUORUM_DATA=/data QUORUM_PROGRAMS=/opt/programs MALLOC_ARENA_MAX=2
+ENV NODE_ENV=production HOST=0.0.0.0 PORT=3000 QUORUM_DATA=/data QUORUM_PROGRAMS=/opt/programs
+# As in lib/cli/bootstrap/allocator-settings.mjs, since a container has no supervisor that sets them.
+ENV MALLOC_ARENA_MAX=2 MALLOC_MMAP_THRESHOLD_=131072 MALLOC_TRIM_THRESHOLD_=131072
 USER node
 WORKDIR /data
 EXPOSE 3000

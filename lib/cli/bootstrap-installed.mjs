@@ -5,6 +5,7 @@ import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { exitWithError } from '../programs/output.mjs'
+import { withAllocatorSettings } from './bootstrap/allocator-settings.mjs'
 import { callFor } from './bootstrap/command-line.mjs'
 import { heapOptionsOf } from './bootstrap/heap-options.mjs'
 import { helpFor, operatorCommands } from './bootstrap/help.mjs'
@@ -38,12 +39,13 @@ async function run(command, { args, env }) {
     createRequire(new URL('../../../../package.json', import.meta.url)).resolve.paths('quorum') ?? []
   const script = fileURLToPath(new URL('run-packed.js', import.meta.url))
   const heap = command === 'start' ? heapOptionsOf(env) : []
+  const childEnv = command === 'start' ? withAllocatorSettings(env) : env
   supervise(await ensureNode(), ['--disable-warning=ExperimentalWarning', ...heap, script, command, ...args], {
     cwd: home,
     stdio: 'inherit',
     // The site runs from a copy of our package in another folder, so it needs NODE_PATH to find the native packages.
     env: {
-      ...env,
+      ...childEnv,
       NODE_ENV: 'production',
       QUORUM_HOME: home,
       NODE_PATH: moduleFolders.filter(existsSync).join(delimiter),

@@ -6,6 +6,7 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { ensureProgram } from '../programs/install.mjs'
 import { exitWithError, printProgress } from '../programs/output.mjs'
+import { withAllocatorSettings } from './bootstrap/allocator-settings.mjs'
 import { callFor } from './bootstrap/command-line.mjs'
 import { heapOptionsOf } from './bootstrap/heap-options.mjs'
 import { cloneCommands, helpFor, operandsOf } from './bootstrap/help.mjs'
@@ -80,6 +81,7 @@ function runScript(node) {
   const inLib = join(root, 'lib', 'cli', `${command}.ts`)
   const script = existsSync(inLib) ? inLib : join(root, 'tests', 'commands', `${command}.ts`)
   const heap = command === 'start' ? heapOptionsOf(env) : []
+  const childEnv = command === 'start' ? withAllocatorSettings(env) : env
   const nodeArgs = ['--disable-warning=ExperimentalWarning', ...heap, script, ...args]
-  supervise(node, nodeArgs, { cwd: root, stdio: 'inherit', env: { ...env, PATH: path } })
+  supervise(node, nodeArgs, { cwd: root, stdio: 'inherit', env: { ...childEnv, PATH: path } })
 }

@@ -10,6 +10,7 @@ import { startProgram } from '#tests/bench/program'
 import { isMonthly } from '#tests/support/community/meeting'
 import { freePort } from '#tests/support/network/ports'
 import { makeSiteFolder, removeSiteFolder } from '#tests/support/sites/site-folder'
+import { withAllocatorSettings } from '../../lib/cli/bootstrap/allocator-settings.mjs'
 import { heapOptionsOf } from '../../lib/cli/bootstrap/heap-options.mjs'
 
 /** A site with the sample community: the production build, with its own process and database. */
@@ -61,7 +62,7 @@ export async function openSite(
   const identity = dataFolderIdentityOf(folder)
   const key = { NEXTAUTH_SECRET: identity.secret }
   const env = {
-    ...(clone ? shellEnv() : process.env),
+    ...(clone ? shellEnv() : withAllocatorSettings(process.env)),
     ...outside,
     ...key,
     ...settings,

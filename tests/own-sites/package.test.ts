@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { toExcel } from '#lib/excel'
 import { paths } from '#lib/paths'
 import { copyFiles, shellEnv } from '#tests/bench/clone'
-import { commandLineOfSite } from '#tests/own-sites/support/command-line'
+import { commandLineOfSite, environmentOfSite } from '#tests/own-sites/support/command-line'
 import { linkPackages } from '#tests/own-sites/support/running-clone'
 import { awaitConfirmLink, awaitSeatMail } from '#tests/support/browser/guest'
 import { commitAll, type InstalledSite, installSite, pack } from '#tests/support/sites/installed'
@@ -46,6 +46,7 @@ test('a packed site installs into an empty folder, takes an RSVP and imports a w
   expect(await (await fetch(`${site.url}/api/health`)).json()).toMatchObject({ problems: [] })
   await rsvp(site)
   expect(commandLineOfSite(site)).toContain('--max-semi-space-size=16')
+  expect(environmentOfSite(site)).toContain('MALLOC_ARENA_MAX=2')
   await writeFile(join(site.folder, 'people.xlsx'), await toExcel([{ Email: 'new@example.org' }], ['Email'], 'People'))
   const command = ['--no', 'quorum', 'import', 'people.xlsx', '--agreed', '--source', 'Our form', '--json']
   const { stdout } = await promisify(execFile)('npx', command, { cwd: site.folder, env: shellEnv() })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { currentBuildFolder } from '#lib/cli/serve/build'
-import { commandLineOfSite } from '#tests/own-sites/support/command-line'
+import { commandLineOfSite, environmentOfSite } from '#tests/own-sites/support/command-line'
 import { runningClone } from '#tests/own-sites/support/running-clone'
 import { untilAnswers } from '#tests/support/sites/answers'
 
@@ -80,8 +80,9 @@ const change = (path: string, how: (text: string) => string) => {
   return () => writeFileSync(file, before)
 }
 
-test('starts the site with a small young generation', async () => {
+test('starts the site with a small young generation, and settings for malloc', async () => {
   await expect.poll(() => commandLineOfSite(clone)).toContain('--max-semi-space-size=16')
+  expect(environmentOfSite(clone)).toContain('MALLOC_ARENA_MAX=2')
 })
 
 test('npm start again: keeps the site if nothing changed or the build fails', async () => {
