@@ -1,11 +1,12 @@
 /**
- * Settings of glibc's malloc, from mallopt(3). By default, each thread gets an arena, and after one large picture the
- * thresholds rise so far that freed memory stays with the process. Other allocators ignore them. The Dockerfile has the same.
+ * Settings of glibc's malloc, from mallopt(3). By default, it has many arenas, and raises both thresholds after a large picture,
+ * so freed memory stays with the process. Fixed at 1 MB, they save nearly as much as at 128 KB, with fewer system calls.
+ * Other allocators ignore these variables. The Dockerfile has the same.
  */
 const allocatorSettings = {
   MALLOC_ARENA_MAX: '2',
-  MALLOC_MMAP_THRESHOLD_: '131072',
-  MALLOC_TRIM_THRESHOLD_: '131072',
+  MALLOC_MMAP_THRESHOLD_: '1048576',
+  MALLOC_TRIM_THRESHOLD_: '1048576',
 }
 
 /**

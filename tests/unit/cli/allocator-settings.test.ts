@@ -6,8 +6,8 @@ it('sets each variable of malloc unless the operator has', () => {
   expect(withAllocatorSettings({ PORT: '80', MALLOC_ARENA_MAX: '8' })).toEqual({
     PORT: '80',
     MALLOC_ARENA_MAX: '8',
-    MALLOC_MMAP_THRESHOLD_: '131072',
-    MALLOC_TRIM_THRESHOLD_: '131072',
+    MALLOC_MMAP_THRESHOLD_: '1048576',
+    MALLOC_TRIM_THRESHOLD_: '1048576',
   })
 })
 
