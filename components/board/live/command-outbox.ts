@@ -32,7 +32,8 @@ export type OutboxOptions = {
   /** A command with the same id to send instead of a refused one, if there is one. */
   replacementOf?(command: BoardCommand, refusal: Refusal): BoardCommand | null
   onRefused(pending: PendingCommand, refusal: Refusal): void
-  onSaved(pending: PendingCommand): void
+  /** `version` is the board version that contains the command. */
+  onSaved(version: number): void
   /** Storage that survives a reload. */
   storage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> | null
   /** The storage keys for unsent commands. The outbox reads all, and writes the first. Empty until a visitor joins. */
@@ -120,7 +121,7 @@ export function createCommandOutbox(port: OutboxOptions) {
     }
 
     setCommandState(item.command.id, 'saved', answer.version)
-    port.onSaved(item)
+    port.onSaved(answer.version)
     resolveCommand(item, { ok: true })
   }
 

@@ -15,7 +15,7 @@ import { addsUnnamedTopic, createBoardAutoJoiner, justJoinedRefusal } from './au
 import { type BoardServer, createBoardApiClient } from './board-api-client.ts'
 import { fetchIsLockedOut, isMembersOnlyRefusal } from './board-http-requests.ts'
 import { createDisconnectionTracker } from './changes-while-away.ts'
-import { createCommandOutbox, type Outcome, type PendingCommand } from './command-outbox.ts'
+import { createCommandOutbox, type Outcome } from './command-outbox.ts'
 import { createEventStreamConnection, type FrameName } from './event-stream-connection.ts'
 import { createLastSeenBoardStore } from './last-seen-board.ts'
 import { leadToSignInUnlessTyping } from './lead-to-sign-in.ts'
@@ -70,6 +70,8 @@ export function createBoardLive(
 
   let guestId: Id | null = null
   let hasReachedServer = false
+  /** The latest version for which the viewer's own state has had time to arrive too. */
+  let settledVersion = view.version
   let seatAdmission: Promise<Outcome> | null = null
   let wasSeatRefused = false
   let answerJoinRequest: ((hasJoined: boolean) => void) | null = null
@@ -134,11 +136,17 @@ export function createBoardLive(
    * Makes sure that a saved command shows up even if the stream won't deliver it: reconnects if this client has just
    * joined, and fetches the board if the stream is down.
    */
-  function syncAfterSave({ version }: PendingCommand): void {
+  function syncAfterSave(version: number): void {
     const { view, me } = store.server()
     if (!me) connection.restart(true)
-    else if (version !== null && view.version >= version) outbox.dropConfirmed(view.version)
+    // The patch came first. If it has not settled yet, its timer drops the command.
+    else if (view.version >= version) outbox.dropConfirmed(settledVersion)
     else if (store.get().connectionState !== 'live') void refetchBoard()
+  }
+
+  function settle(version: number): void {
+    settledVersion = Math.max(settledVersion, version)
+    outbox.dropConfirmed(version)
   }
 
   /** Fetches the whole board. Returns false if that fails, in which case the event stream sends a snapshot later. */
@@ -174,7 +182,7 @@ export function createBoardLive(
       store.setHere(here, onCall, absent)
     })
 
-    outbox.dropConfirmed(view.version)
+    settle(view.version)
   }
 
   let bufferedFrames: (() => void)[] = []
@@ -210,7 +218,8 @@ export function createBoardLive(
 
     const { version } = store.server().view
     // Drop the saved commands after a short delay, since the viewer's own state (the `me` frame) may still be coming.
-    if (outbox.list().length > 0) runLater(() => outbox.dropConfirmed(version), settleDelayMs)
+    if (outbox.list().length > 0) runLater(() => settle(version), settleDelayMs)
+    else settle(version)
 
     void membership.join()
   }
