@@ -32,6 +32,8 @@ const clockSlackMs = 2_000
 const firstRetryMs = 1_000
 const longestRetryMs = 15_000
 
+export type AutoJoiner = ReturnType<typeof createBoardAutoJoiner>
+
 /** Sends the joins that need no press. Call `join` with every message of the stream, which also retries them. */
 export function createBoardAutoJoiner(
   server: Pick<BoardServer, 'join'>,

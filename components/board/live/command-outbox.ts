@@ -40,6 +40,8 @@ export type OutboxOptions = {
   keys(): readonly string[]
 }
 
+export type CommandOutbox = ReturnType<typeof createCommandOutbox>
+
 const maxBackoffMs = 15_000
 
 /** Sends commands one at a time, in order, and retries each with the same id until it is saved or refused. */

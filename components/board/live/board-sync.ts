@@ -1,0 +1,103 @@
+import { lateTakeawayCommandOf } from '#components/board/takeaway/late-takeaway.ts'
+import { lateVoteRefusalOf } from '#components/board/voting/late-vote.ts'
+import { tabStorage } from '#components/ui/browser-storage.ts'
+import type { Id } from '#domains/board/model/state'
+import { createBoardAutoJoiner } from './auto-join.ts'
+import type { BoardServer } from './board-api-client.ts'
+import { createBoardFetcher } from './board-fetcher.ts'
+import { isMembersOnlyRefusal } from './board-http-requests.ts'
+import { createBoardStream } from './board-stream.ts'
+import { createDisconnectionTracker } from './changes-while-away.ts'
+import { type CommandOutbox, createCommandOutbox } from './command-outbox.ts'
+import { createLastSeenBoardStore } from './last-seen-board.ts'
+import type { Lifetime } from './lifetime.ts'
+import { createSavedCommandTracker } from './saved-commands.ts'
+import type { BoardClock } from './server-clock.ts'
+import { type BoardStore, viewerIdsOf } from './store.ts'
+import { waitForPaint } from './wait-for-paint.ts'
+import { watchWakeAndNetwork } from './wake-and-network.ts'
+
+type Options = {
+  boardId: Id
+  publicly: true | undefined
+  /** The server's time when it rendered the page. */
+  pageTime: number
+  server: BoardServer
+  store: BoardStore
+  clock: BoardClock
+  lifetime: Lifetime
+}
+
+/** Puts together the parts that keep a store in step with the server: the outbox, the stream and requests for the board. */
+export function createBoardSync(options: Options) {
+  const { boardId, server, store, clock, lifetime } = options
+  const viewerIds = (): Id[] => viewerIdsOf(store.server().me, store.get().viewer)
+  const reconnect = (): void => connection.restart(true)
+  const membership = createBoardAutoJoiner(server, store, reconnect, clock.now)
+
+  const outbox: CommandOutbox = createCommandOutbox({
+    waitForPaint,
+    send: server.send,
+    onChange: store.setPending,
+    replacementOf: lateTakeawayCommandOf,
+    onRefused: ({ place, command }, refusal) => {
+      store.refuse(place, lateVoteRefusalOf(command, refusal) ?? membership.handleRefusal(refusal), command)
+      // The page stays, since the command's form gets its text back.
+      if (isMembersOnlyRefusal(refusal)) connection.lockOut()
+    },
+    onSaved: (version) => savedCommands.syncAfterSave(version),
+    storage: server.practice ? null : tabStorage(),
+    // Not translated: a key.
+    keys: () => viewerIds().map((who) => `board ${boardId} ${who}`),
+  })
+
+  const refetchBoard = (): Promise<boolean> => fetcher.refetchBoard()
+  const savedCommands = createSavedCommandTracker({ store, outbox, lifetime, reconnect, refetchBoard })
+  const fetcher = createBoardFetcher(server, store, savedCommands.settle)
+
+  const gap = createDisconnectionTracker(store.setMissed)
+  const lastSeenStore = createLastSeenBoardStore(gap, {
+    boardId,
+    who: () => viewerIds()[0],
+    view: () => store.server().view,
+  })
+
+  const stream = createBoardStream({ ...options, outbox, membership, gap, savedCommands, reconnect })
+  const { connection, frames } = stream
+  const wakeAndNetwork = watchWakeAndNetwork({ ...options, outbox, membership, connection })
+
+  /** Connects, and sends commands left unsent by an earlier page load. Returns a function that stops everything. */
+  function start(): () => void {
+    lifetime.start()
+    store.setPending(outbox.list(), false)
+    frames.flushLeftovers()
+    // A practice board restarts on each page load, so there is no last-seen state to remember.
+    const stopTrackingSeen = server.practice ? undefined : lastSeenStore.start()
+
+    void clock.measure()
+    connection.start()
+    outbox.start()
+
+    const stopWatchingWakeAndNetwork = wakeAndNetwork.start()
+    const stopWatchingPresses = frames.watchPresses()
+
+    return () => {
+      lifetime.stop()
+      stopWatchingWakeAndNetwork()
+      stopWatchingPresses()
+      stopTrackingSeen?.()
+      connection.stop()
+      outbox.stop()
+    }
+  }
+
+  return {
+    outbox,
+    membership,
+    reconnect,
+    refetchBoard,
+    refreshPresence: fetcher.refreshPresence,
+    hasReachedServer: (): boolean => stream.hasReceivedFrame() || fetcher.hasFetched(),
+    start,
+  }
+}
