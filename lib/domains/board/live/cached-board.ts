@@ -1,4 +1,5 @@
-import type { Board, Id, Meeting } from '#domains/board/model/state'
+import { serverNow } from '#domains/board/context/server-time'
+import { type Board, type Id, type Meeting, meetingHasEnded } from '#domains/board/model/state'
 import { readBoard } from '#domains/board/store/read'
 import type { EventStatus } from '#domains/events/rules-status'
 import { boardDb } from '#lib/db/client'
@@ -37,6 +38,11 @@ export class CachedBoard {
   /** Whether the database has, or may have, a newer state. */
   get isStale(): boolean {
     return this.#stale || this.board === null || this.board.version < this.#latestKnownVersion
+  }
+
+  /** Whether the meeting has ended. True until the event is loaded, since that gives viewers less access. */
+  hasEnded(): boolean {
+    return this.meeting === null || meetingHasEnded(this.meeting, serverNow())
   }
 
   /** Records that the database has this version. Null marks the cached board as stale, after missed notifications. */
