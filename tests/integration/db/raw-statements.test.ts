@@ -1,4 +1,7 @@
-// @essential because a renamed column must fail `npm test`, although a statement’s own test may be a slow one.
+// @essential because it finds most renamed columns in `npm test`, although a statement’s own test may be a slow one.
+// It can’t see a column that only these name: a fragment that is imported or built by a function, or a statement that
+// it skips, for such a fragment, for an untyped parameter, or because its text is made at run time. That is up to a
+// third of the statements. Nor does it check the types of rows. After a rename, also search for the old name.
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the examples are source code
 import { Client } from 'pg'
 import { expect, it, onTestFinished } from 'vitest'
@@ -19,7 +22,8 @@ it('prepares at least two thirds of the source’s raw statements, and finds no 
   const statements = readRawStatements()
   const { prepared, faults } = await prepareAll(await connect(), statements)
 
-  expect(faults).toEqual([])
+  // The summary of a run shows only the first line of a failure.
+  expect(faults, `PostgreSQL refuses ${faults.join('; ')}`).toEqual([])
   expect(statements.length).toBeGreaterThan(400)
   expect(prepared / statements.length, `${prepared} of ${statements.length} were prepared`).toBeGreaterThanOrEqual(
     2 / 3,
