@@ -14,8 +14,9 @@ import { hasRoomFor } from '#domains/events/seats-and-waitlist/rules'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import * as store from '#domains/events/store'
 import { isolateBidi } from '#domains/mail/render-html-and-text'
+import { saveCorrectedName } from '#domains/people/manage/commands-correct-name'
 import { personBlockedError } from '#domains/people/person/rules'
-import { lockOrCreatePersonByEmail, lockPerson, savePersonNameAndTimeZone } from '#domains/people/person/store'
+import { lockOrCreatePersonByEmail, lockPerson } from '#domains/people/person/store'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
@@ -55,7 +56,13 @@ async function withLockedGuest(
 }
 
 /** Corrects a mistyped name when a guest whose RSVP is canceled is added again. People who have signed in keep theirs. */
-async function correctNameOfCanceledRsvp(tx: Tx, eventId: string, person: Person, name: string): Promise<Result<null>> {
+async function correctNameOfCanceledRsvp(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  person: Person,
+  name: string,
+): Promise<Result<null>> {
   const rsvp = await store.findRsvp(tx, eventId, person.id)
   if (rsvp?.status !== 'cancelled' || name === person.name) return ok(null)
 
@@ -67,7 +74,7 @@ async function correctNameOfCanceledRsvp(tx: Tx, eventId: string, person: Person
       }),
     )
 
-  if (!person.hasSignedIn) await savePersonNameAndTimeZone(tx, person.id, { name })
+  if (!person.hasSignedIn) await saveCorrectedName(tx, actor, person, name)
   return ok(null)
 }
 
@@ -98,7 +105,7 @@ export async function addGuest(
           name: isolateBidi(person.name),
         }),
       )
-    const named = checksName ? await correctNameOfCanceledRsvp(tx, eventId, person, guest.name) : ok(null)
+    const named = checksName ? await correctNameOfCanceledRsvp(tx, actor, eventId, person, guest.name) : ok(null)
     if (!named.ok) return named
     const { mode, plusOnes } = guest
     // `askedAt` is set to 1970, which is before any RSVP deadline: organizers may add guests after the deadline.

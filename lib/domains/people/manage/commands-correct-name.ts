@@ -4,7 +4,7 @@ import { findSubscription } from '#domains/people/subscriptions/store'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { type Tx, transaction } from '#lib/db/client'
-import type { Person } from '#lib/db/generated/client'
+import type { Person, Subscription } from '#lib/db/generated/client'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
@@ -23,13 +23,27 @@ export async function correctPersonName(
     if (!owner) return noSuchPerson()
     if (person?.hasSignedIn)
       return fail('conflict', 'has-signed-in', t('They have signed in, so only they can change their name.'))
-    if (owner.name === name) return ok(null)
 
-    if (person) await renamePerson(tx, person, name)
-    await tx.subscription.updateMany({ where: { email: owner.email }, data: { name } })
-    await recordAuditEntry(tx, actor, { act: 'name-corrected', subject: 'person', subjectId: owner.id })
+    await saveCorrectedName(tx, actor, owner, name)
     return ok(null)
   })
+}
+
+/**
+ * Writes a corrected name to the person, their subscription and the door's list, and records it in the audit log. The
+ * caller has locked the person, if there is one, and checked that they have never signed in.
+ */
+export async function saveCorrectedName(
+  tx: Tx,
+  actor: Actor,
+  owner: Person | Subscription,
+  name: string,
+): Promise<void> {
+  if (owner.name === name) return
+
+  if ('hasSignedIn' in owner) await renamePerson(tx, owner, name)
+  await tx.subscription.updateMany({ where: { email: owner.email }, data: { name } })
+  await recordAuditEntry(tx, actor, { act: 'name-corrected', subject: 'person', subjectId: owner.id })
 }
 
 async function renamePerson(tx: Tx, person: Person, name: string): Promise<void> {

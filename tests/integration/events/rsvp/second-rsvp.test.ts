@@ -4,6 +4,7 @@ import { getRsvpLinkPageData } from '#domains/events/pages/queries'
 import { cancelRsvpByLink } from '#domains/events/rsvp/commands'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/community/factories'
 
@@ -139,6 +140,31 @@ it.each(['Jose Lima', 'José Lmia'])(
     expect(await addAgainAs(name)).toMatchObject({ added: { ok: true }, name })
   },
 )
+
+it('also corrects the subscription and the name at the door, and logs the correction', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  const [event, other] = [await anEvent(), await anEvent()]
+  const mistyped = { name: 'Jose Lmia', email }
+  const { personId } = valued(await addGuest(olga, event.id, mistyped))
+  valued(await addGuest(olga, other.id, mistyped))
+  await db().rsvp.updateMany({ where: { eventId: other.id }, data: { doorName: mistyped.name } })
+  await db().subscription.create({
+    data: { id: newId(), ...mistyped, source: 'import', askedAt: new Date(), confirmedAt: new Date() },
+  })
+  valued(await removeGuest(olga, event.id, personId))
+
+  valued(await addGuest(olga, event.id, { name: 'Jose Lima', email }, { checksName: true }))
+
+  expect({
+    subscriptions: await db().subscription.findMany({ where: { email } }),
+    rsvps: await db().rsvp.findMany({ where: { eventId: other.id } }),
+    log: await db().auditEntry.findMany({ where: { act: 'name-corrected' } }),
+  }).toMatchObject({
+    subscriptions: [{ name: 'Jose Lima' }],
+    rsvps: [{ doorName: 'Jose Lima' }],
+    log: [{ subjectId: personId }],
+  })
+})
 
 it('says so if the removed guest has an account, whose name only they can change', async () => {
   expect(await addAgainAs('Jose Lima', { hasSignedIn: true })).toMatchObject({
