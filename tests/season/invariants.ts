@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { getCheckInList } from '#domains/events/check-in/queries'
 import { getGuests } from '#domains/events/guests/queries'
 import { getEvent } from '#domains/events/pages/queries'
+import { patternOf } from '#domains/events/recurrence/rules'
 import { getInvitation } from '#domains/events/rsvp/invitation'
 import { questionsOf } from '#domains/events/rules-rsvp-questions'
 import { withRowsOf } from '#domains/events/rules-with'
@@ -397,6 +398,8 @@ const inherited = {
 
 async function checkSeries(world: World): Promise<void> {
   const series = await db().series.findUniqueOrThrow({ where: { id: world.seriesId } })
+  checkSeriesEnd(world, patternOf(series.rule).until)
+
   const taken = new Set<string>()
   for (const event of world.events) {
     if (!event.seriesDate || event.status !== 'published') continue
@@ -412,6 +415,18 @@ async function checkSeries(world: World): Promise<void> {
           'An event follows its series',
           `${labelOf(event)} has ${field} ${JSON.stringify(event[field])}, not ${JSON.stringify(series[field])}`,
         )
+  }
+}
+
+/** Only an organizer can put a date after the end, by moving, restoring or publishing that one event. */
+function checkSeriesEnd(world: World, lastDay: string | null): void {
+  if (lastDay === null) return
+
+  for (const event of world.events) {
+    const isOpenDate = event.seriesDate && event.status === 'published' && +event.startsAt > world.time
+    const isByHand = world.openedByHand.has(event.id) || world.editedByHand.get(event.id)?.includes('date')
+    if (isOpenDate && !isByHand && event.date > lastDay)
+      throw new Breach('No open date lies after a series’ end', `${labelOf(event)} is after ${lastDay}`)
   }
 }
 

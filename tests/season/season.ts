@@ -152,6 +152,7 @@ async function createWorld({ settings, titles }: Plan, swaps: boolean): Promise<
     firstQuestions: new Map(),
     chat: { invitedTo: new Set(), isUpToDate: true },
     calledOff: new Set(),
+    openedByHand: new Set(),
     helpersAtCancellation: new Map(),
     history: [`A series on Thursdays at 18:00 in Los Angeles: ${JSON.stringify(settings)}`],
   }

@@ -20,7 +20,7 @@ const openDatesOf = (world: World) =>
     ({ seriesDate, status, startsAt }) => seriesDate && status === 'published' && +startsAt > world.time,
   )
 
-/** An earlier step may have ended the series. Then it rightly gets no more dates, and can't fall quiet. */
+/** A series with an end may run out of dates before it falls quiet. `invariants.ts` checks that it gets none after the end. */
 async function hasEnd({ seriesId }: World): Promise<boolean> {
   const { rule } = await db().series.findUniqueOrThrow({ where: { id: seriesId } })
   return patternOf(rule).until !== null

@@ -169,12 +169,16 @@ export const restore = step('The first canceled event is restored', { choices },
   world.choices = choices
   const done = await restoreEvent(world.organizer, event.id, choices)
   if (done.ok && event.seriesDate) world.calledOff.delete(periodOf(world, event.seriesDate))
+  if (done.ok) world.openedByHand.add(event.id)
   return done
 })
 
 export const publish = step('The first draft is published', {}, async ({ world }) => {
   const event = world.events.find((one) => one.status === 'draft' && !one.skippedFrom && !isOver(one))
-  return event ? publishEvent(world.organizer, event.id) : null
+  if (!event) return null
+  const done = await publishEvent(world.organizer, event.id)
+  if (done.ok) world.openedByHand.add(event.id)
+  return done
 })
 
 const takeBack = step('EVENT is unpublished, or deleted if it is a draft', {}, async ({ world, event }) => {
@@ -194,10 +198,12 @@ const skip = step('The last event of the series is skipped', {}, async ({ world 
 
 const unskip = step('The first skipped date is restored', {}, async ({ world }) => {
   const { skipped } = await db().series.findUniqueOrThrow({ where: { id: world.seriesId } })
-  const date = world.events.find(({ skippedFrom }) => skippedFrom)?.seriesDate ?? skipped[0]
+  const event = world.events.find(({ skippedFrom }) => skippedFrom)
+  const date = event?.seriesDate ?? skipped[0]
   if (!date) return null
   const done = await restoreSeriesDate(world.organizer, world.seriesId, date)
   if (done.ok) world.calledOff.delete(periodOf(world, date))
+  if (done.ok && event) world.openedByHand.add(event.id)
   return done
 })
 

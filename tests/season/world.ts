@@ -108,6 +108,8 @@ export type World = {
   chat: { invitedTo: Set<string>; isUpToDate: boolean }
   /** The weeks or months of the series that were skipped or canceled. */
   calledOff: Set<string>
+  /** The events that an organizer restored or published one by one, which they may do after the series' end too. */
+  openedByHand: Set<string>
   /** For each event, who had a role when it was last canceled. */
   helpersAtCancellation: Map<string, string[]>
   /** What happened so far, in words. */
