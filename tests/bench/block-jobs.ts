@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto'
-import { setTimeout as wait } from 'node:timers/promises'
 import { paths } from '#lib/paths'
 import { withDatabase } from '#tests/bench/community'
 import { addOrganizer } from '#tests/bench/members'
+import { waitForRow } from '#tests/bench/poll'
 import { meetingWithNotes, nextMeeting, type Site } from '#tests/bench/site'
 import { photoAsCover, visitorOf } from '#tests/bench/visitor'
 
@@ -21,6 +21,7 @@ export async function jobsOn(site: Site): Promise<Record<string, Job>> {
   const query = (text: string, values: unknown[]) =>
     withDatabase(site.databaseUrl, (client) => client.query(text, values))
   const photo = await photoAsCover()
+  const loadNewPicture = newPictureLoader(site)
 
   const page =
     (path: string): Job =>
@@ -34,12 +35,12 @@ export async function jobsOn(site: Site): Promise<Record<string, Job>> {
     async () => {
       await query('UPDATE "Site" SET "name" = $1', [`Coffee Chat ${word()}`])
       await organizer.get(paths.home())
-      return () => visitorOf(site).get(path)
+      return () => loadNewPicture(path)
     }
 
   const cover: Job = async () => {
     await organizer.post(api(next.id, 'cover'), { action: 'shuffle' })
-    return () => visitorOf(site).get(paths.mailCover(next.id))
+    return () => loadNewPicture(paths.mailCover(next.id))
   }
 
   const upload: Job = async () => {
@@ -78,7 +79,7 @@ export async function jobsOn(site: Site): Promise<Record<string, Job>> {
     'an email with a QR code': qrCode,
     'a photo of 12 megapixels': upload,
     Help: page(paths.help()),
-    'Help about the board': page(paths.help('board')),
+    'a long page of Help': page(paths.help('upgrading')),
     'a search': page(paths.search('retries and timeouts')),
     'the notes’ editor': page(paths.organizeNotes(noted.id)),
     publishing: publish,
@@ -87,13 +88,17 @@ export async function jobsOn(site: Site): Promise<Record<string, Job>> {
   }
 }
 
-async function waitForQrCode({ databaseUrl }: Site, email: string): Promise<void> {
-  const mail = await withDatabase(databaseUrl, async (client) => {
-    for (;;) {
-      const { rows } = await client.query('SELECT "html" FROM "LocalMail" WHERE "recipient" = $1', [email])
-      if (rows[0]) return rows[0] as { html: string }
-      await wait(20)
-    }
-  })
-  if (!mail.html.includes('data:image/png')) throw new Error('The email has no QR code.')
+function waitForQrCode(site: Site, email: string): Promise<void> {
+  return waitForRow(site, `SELECT FROM "LocalMail" WHERE "recipient" = $1 AND "html" LIKE '%data:image/png%'`, [email])
+}
+
+/** Makes a function that loads a picture as a visitor. It fails on one that it has had before, which may come from a cache. */
+function newPictureLoader(site: Site): (path: string) => Promise<void> {
+  const seen = new Set<string>()
+
+  return async (path) => {
+    const picture = await visitorOf(site).get(path)
+    if (seen.has(picture)) throw new Error(`${path} was not drawn again.`)
+    seen.add(picture)
+  }
 }

@@ -1,12 +1,11 @@
-import { setTimeout as wait } from 'node:timers/promises'
 import { paths } from '#lib/paths'
 import type { Bench, Findings } from '#tests/bench/bench'
 import { type Job, jobsOn } from '#tests/bench/block-jobs'
 import type { Reading } from '#tests/bench/block-meter'
-import { withDatabase } from '#tests/bench/community'
 import { goals } from '#tests/bench/goals'
 import { addMembers } from '#tests/bench/members'
 import { inTurn, type Run } from '#tests/bench/numbers'
+import { waitForRow } from '#tests/bench/poll'
 import { nextMeeting, openSite, type Site } from '#tests/bench/site'
 import { row } from '#tests/bench/table'
 import { visitorOf } from '#tests/bench/visitor'
@@ -57,18 +56,15 @@ async function pageRun(site: Site, read: () => Promise<Reading>): Promise<Run> {
 
 async function measure(site: Site, prepare: Job, read: () => Promise<Reading>): Promise<Reading> {
   const run = await prepare()
-  await waitForDueJobs(site)
+  await waitForQueue(site)
 
   await read()
   await run()
-  await waitForDueJobs(site)
+  await waitForQueue(site)
   return read()
 }
 
-function waitForDueJobs({ databaseUrl }: Site): Promise<void> {
+function waitForQueue(site: Site): Promise<void> {
   const due = 'SELECT FROM graphile_worker.jobs WHERE run_at <= now() AND attempts < max_attempts'
-
-  return withDatabase(databaseUrl, async (client) => {
-    while ((await client.query(due)).rowCount) await wait(20)
-  })
+  return waitForRow(site, `SELECT WHERE NOT EXISTS (${due})`)
 }

@@ -25,19 +25,21 @@ export async function measureMemory(bench: Bench): Promise<Findings> {
 
   // Each site rests while the next ones are used.
   for (let round = 0; round < Math.min(rounds, 3); round++) {
-    ours.push((await playEvening(bench, await openSite(bench))).figures)
+    ours.push((await visitAndRest(bench, await openSite(bench))).figures)
     old = await openRelease(bench)
-    if (old) theirs.push((await playEvening(bench, old)).figures)
+    if (old) theirs.push((await visitAndRest(bench, old)).figures)
   }
 
   const found = [mediansOf(await Promise.all(ours)), mediansOf(await Promise.all(theirs))] as const
+  const isBeforeMallocSettings = Number(release.name.split('.')[1]) <= 13
+  const memoryGoal = (goal: Goal) => (isBeforeMallocSettings ? goal : goals.memoryBesideRelease)
   const line = (what: string, figure: string, unit: string, goal?: Goal) =>
     row(`${what}; ${release.name}`, pairOf(figure, ...found), unit, goal)
   return {
     rows: [
       line('memory of a new site', 'atStart', 'MB'),
-      line('memory after use', 'afterUse', 'MB', goals.memoryAfterUse),
-      line(`memory ${restSeconds} s later`, 'afterRest', 'MB', goals.memoryAfterRest),
+      line('memory after use', 'afterUse', 'MB', memoryGoal(goals.memoryAfterUse)),
+      line(`memory ${restSeconds} s later`, 'afterRest', 'MB', memoryGoal(goals.memoryAfterRest)),
       line('CPU of a page, on first visits', 'firstPage', 'ms', goals.pageCpu),
       line('CPU of a voter’s page', 'page', 'ms', goals.pageCpu),
       line('click to every screen, p50', 'p50', 'ms', goals.besideRelease),
@@ -51,7 +53,7 @@ export async function measureMemory(bench: Bench): Promise<Findings> {
 }
 
 /** Resolves after the use. `figures` resolves after the rest. */
-export async function playEvening(bench: Bench, site: Site): Promise<{ figures: Promise<Figures> }> {
+async function visitAndRest(bench: Bench, site: Site): Promise<{ figures: Promise<Figures> }> {
   const { voters, restSeconds } = bench.size
   const organizer = visitorOf(site, await addOrganizer(site))
   const next = await nextMeeting(site)

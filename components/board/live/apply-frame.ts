@@ -10,7 +10,7 @@ export type FrameTargets = {
   store: BoardStore
   clock: BoardClock
   outbox: CommandOutbox
-  membership: AutoJoiner
+  autoJoiner: AutoJoiner
   gap: DisconnectionTracker
   /** Opens a new stream, which starts with a snapshot. */
   reconnect(): void
@@ -18,7 +18,7 @@ export type FrameTargets = {
 
 /** Passes one frame of the stream to the parts that it concerns. */
 export function applyFrame(targets: FrameTargets, name: FrameName, frame: unknown): void {
-  const { store, clock, outbox, membership, gap, reconnect } = targets
+  const { store, clock, outbox, autoJoiner, gap, reconnect } = targets
 
   switch (name) {
     case 'snapshot':
@@ -29,7 +29,7 @@ export function applyFrame(targets: FrameTargets, name: FrameName, frame: unknow
       if (!store.tryApplyPatch(frame as Frames['patch'])) reconnect()
       break
     case 'me':
-      membership.applyMe((frame as Frames['me']).me)
+      autoJoiner.applyMe((frame as Frames['me']).me)
       break
     case 'presence':
       store.setPresence(frame as Frames['presence'])

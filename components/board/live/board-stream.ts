@@ -21,7 +21,7 @@ type Options = FrameTargets & {
 
 /** Connects the board's event stream to its store, from where the rendered page left off. */
 export function createBoardStream(options: Options) {
-  const { server, store, outbox, membership, gap, lifetime, savedCommands, pageTime } = options
+  const { server, store, outbox, autoJoiner, gap, lifetime, savedCommands, pageTime } = options
   let hasReceivedFrame = false
 
   const frames = createFrameBuffer(lifetime, (buffered) => {
@@ -30,7 +30,7 @@ export function createBoardStream(options: Options) {
     })
 
     savedCommands.settleSoon()
-    void membership.join()
+    void autoJoiner.join()
   })
 
   const connection = createEventStreamConnection({

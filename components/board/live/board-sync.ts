@@ -33,7 +33,7 @@ export function createBoardSync(options: Options) {
   const { boardId, server, store, clock, lifetime } = options
   const viewerIds = (): Id[] => viewerIdsOf(store.server().me, store.get().viewer)
   const reconnect = (): void => connection.restart(true)
-  const membership = createBoardAutoJoiner(server, store, reconnect, clock.now)
+  const autoJoiner = createBoardAutoJoiner(server, store, reconnect, clock.now)
 
   const outbox: CommandOutbox = createCommandOutbox({
     waitForPaint,
@@ -41,7 +41,7 @@ export function createBoardSync(options: Options) {
     onChange: store.setPending,
     replacementOf: lateTakeawayCommandOf,
     onRefused: ({ place, command }, refusal) => {
-      store.refuse(place, lateVoteRefusalOf(command, refusal) ?? membership.handleRefusal(refusal), command)
+      store.refuse(place, lateVoteRefusalOf(command, refusal) ?? autoJoiner.handleRefusal(refusal), command)
       // The page stays, since the command's form gets its text back.
       if (isMembersOnlyRefusal(refusal)) connection.lockOut()
     },
@@ -62,9 +62,9 @@ export function createBoardSync(options: Options) {
     view: () => store.server().view,
   })
 
-  const stream = createBoardStream({ ...options, outbox, membership, gap, savedCommands, reconnect })
+  const stream = createBoardStream({ ...options, outbox, autoJoiner, gap, savedCommands, reconnect })
   const { connection, frames } = stream
-  const wakeAndNetwork = watchWakeAndNetwork({ ...options, outbox, membership, connection })
+  const wakeAndNetwork = watchWakeAndNetwork({ ...options, outbox, autoJoiner, connection })
 
   /** Connects, and sends commands left unsent by an earlier page load. Returns a function that stops everything. */
   function start(): () => void {
@@ -93,7 +93,7 @@ export function createBoardSync(options: Options) {
 
   return {
     outbox,
-    membership,
+    autoJoiner,
     reconnect,
     refetchBoard,
     refreshPresence: fetcher.refreshPresence,

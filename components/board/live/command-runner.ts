@@ -18,20 +18,20 @@ type Options = {
   store: BoardStore
   clock: BoardClock
   outbox: CommandOutbox
-  membership: AutoJoiner
-  joiner: ManualJoiner
+  autoJoiner: AutoJoiner
+  manualJoiner: ManualJoiner
   joinRequest: JoinRequest
 }
 
 /** Takes a command from a press to the outbox. It is checked first, and waits if the viewer has to join. */
-export function createCommandRunner({ store, clock, outbox, membership, joiner, joinRequest }: Options) {
+export function createCommandRunner({ store, clock, outbox, autoJoiner, manualJoiner, joinRequest }: Options) {
   /** Sends a command and applies it optimistically. `place` is the key of the UI element that shows any error. */
   function run(draft: CommandDraft, place: string): Promise<Outcome> {
     const { me, viewer } = store.get()
     if (me || viewer.seat?.state !== 'named') return runOrAskToJoin(draft, place)
 
     // The first press admits a browser that has a seat. Presses in the meantime wait for it, so that none is lost.
-    return joiner
+    return manualJoiner
       .admitSeat(viewer.seat.name)
       .then(() => (store.get().me ? runAfterJoining(draft, place) : runOrAskToJoin(draft, place)))
   }
@@ -46,7 +46,7 @@ export function createCommandRunner({ store, clock, outbox, membership, joiner, 
 
     // Also for a member: the page's own `not-admitted` means that the board wants a code or an RSVP, not that they signed out.
     const mustJoin = verdict.failure.code === 'not-admitted' && !store.get().signedOut
-    const { code, message } = mustJoin ? verdict.failure : membership.handleRefusal(verdict.failure)
+    const { code, message } = mustJoin ? verdict.failure : autoJoiner.handleRefusal(verdict.failure)
     const refused: Outcome = { ok: false, refusal: { code, message } }
     if (mustJoin)
       return joinRequest.ask(command).then((hasJoined) => (hasJoined ? runAfterJoining(draft, place) : refused))

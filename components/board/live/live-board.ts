@@ -41,8 +41,8 @@ export function createBoardLive(
 
   const sync = createBoardSync({ boardId, publicly, pageTime: now, server, store, clock, lifetime })
   const joinRequest = createJoinRequest(store)
-  const joiner = createManualJoiner({ ...sync, server, store, joinRequest })
-  const runner = createCommandRunner({ ...sync, store, clock, joiner, joinRequest })
+  const manualJoiner = createManualJoiner({ ...sync, server, store, joinRequest })
+  const runner = createCommandRunner({ ...sync, store, clock, manualJoiner, joinRequest })
 
   return {
     boardId,
@@ -57,9 +57,9 @@ export function createBoardLive(
     run: runner.run,
     wouldAccept: runner.wouldAccept,
     refreshPresence: sync.refreshPresence,
-    joinOnTyping: (): void => void joiner.joinOnTyping(),
-    join: joiner.join,
-    adoptSignIn: joiner.adoptSignIn,
+    joinOnTyping: (): void => void manualJoiner.joinOnTyping(),
+    join: manualJoiner.join,
+    adoptSignIn: manualJoiner.adoptSignIn,
     /** Stops asking the viewer to join. The waiting command is dropped, unless they have joined. */
     endJoinPrompt: (): void => joinRequest.end(store.get().me !== null),
     /** Makes this browser's guest one participant with its seat or its member. */

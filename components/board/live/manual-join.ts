@@ -15,7 +15,7 @@ type JoinOptions = { watching: true }
 type Options = {
   server: Pick<BoardServer, 'join'>
   store: BoardStore
-  membership: AutoJoiner
+  autoJoiner: AutoJoiner
   joinRequest: JoinRequest
   /** Opens a new stream, which starts with a snapshot. */
   reconnect(): void
@@ -30,7 +30,7 @@ const noCookiesRefusal = perLanguage(() => ({
 
 /** Joins the board after something that the viewer did: giving a name, pressing, typing or signing in. */
 export function createManualJoiner(parts: Options) {
-  const { server, store, membership, joinRequest, reconnect, refetchBoard, hasReachedServer } = parts
+  const { server, store, autoJoiner, joinRequest, reconnect, refetchBoard, hasReachedServer } = parts
   let guestId: Id | null = null
   let seatAdmission: Promise<Outcome> | null = null
   let wasSeatRefused = false
@@ -74,7 +74,7 @@ export function createManualJoiner(parts: Options) {
   /** Joins a member or a named seat. Joining only on posting would reveal who wrote an anonymous topic. */
   async function joinOnTyping(): Promise<void> {
     const { me, viewer } = store.get()
-    if (me || viewer.seat?.state !== 'named') return membership.join(true)
+    if (me || viewer.seat?.state !== 'named') return autoJoiner.join(true)
     if (wasSeatRefused) return
 
     // After a refusal, Propose tries again and says what is missing.
@@ -95,7 +95,7 @@ export function createManualJoiner(parts: Options) {
 
     const { me, joinFor } = store.get()
     // Join now, as on typing. Otherwise a topic without a name would be refused on its second press too.
-    if (joinFor) void membership.join(true)
+    if (joinFor) void autoJoiner.join(true)
     if (me) joinRequest.end(true)
   }
 

@@ -41,7 +41,7 @@ export function createSavedCommandTracker({ store, outbox, lifetime, reconnect, 
     syncAfterSave(version: number): void {
       const { view, me } = store.server()
       if (!me) reconnect()
-      // The patch came first. If it has not settled yet, its timer drops the command.
+      // The patch came first. If it has not settled yet, the timer from `settleSoon` drops the command.
       else if (view.version >= version) outbox.dropConfirmed(settledVersion)
       else if (store.get().connectionState !== 'live') refetchBoard()
     },

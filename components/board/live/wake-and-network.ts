@@ -12,18 +12,18 @@ type Options = {
   store: BoardStore
   clock: BoardClock
   outbox: CommandOutbox
-  membership: AutoJoiner
+  autoJoiner: AutoJoiner
   connection: Connection
 }
 
 /** Pauses the stream while the tab sleeps or the browser is offline, and catches up afterwards. */
-export function watchWakeAndNetwork({ boardId, publicly, store, clock, outbox, membership, connection }: Options) {
+export function watchWakeAndNetwork({ boardId, publicly, store, clock, outbox, autoJoiner, connection }: Options) {
   function onWake(): void {
     connection.wake()
     void clock.measure()
     outbox.retryNow()
     // Without a stream, the event's time may be outdated. The first message joins then.
-    if (store.get().connectionState === 'live') void membership.join()
+    if (store.get().connectionState === 'live') void autoJoiner.join()
   }
 
   function onOnline(): void {

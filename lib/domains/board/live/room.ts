@@ -18,26 +18,26 @@ export class Room {
   readonly live: CachedBoard
   readonly readers: RoomReaders
   readonly #views: ViewSender
-  readonly #presence: PresenceSender
+  readonly #presenceSender: PresenceSender
   readonly #pulse: PulseSender
   readonly #reloader: BoardReloader
   #wasOver = false
-  #clearTimers: () => void = () => undefined
+  #clearBoardTimer: () => void = () => undefined
 
   constructor(boardId: Id, presence: Presence) {
     this.live = new CachedBoard(
       boardId,
       (board) => this.#onState(board),
       (status) => this.#views.sendSnapshots(status),
-      () => this.#presence.send(),
+      () => this.#presenceSender.send(),
     )
-    this.readers = new RoomReaders(boardId, presence, () => this.#clearTimers())
+    this.readers = new RoomReaders(boardId, presence, () => this.#clearBoardTimer())
 
     this.#views = new ViewSender(this.live, this.readers, {
       onAccessChecked: (reader, board) => this.#handleModeratorReturn(reader, board),
-      onFullFlush: () => this.#presence.recount(),
+      onFullFlush: () => this.#presenceSender.recount(),
     })
-    this.#presence = new PresenceSender(this.live, this.readers, presence)
+    this.#presenceSender = new PresenceSender(this.live, this.readers, presence)
     this.#pulse = new PulseSender(this.live, this.readers)
     this.#reloader = new BoardReloader(this.live, this.readers)
   }
@@ -49,13 +49,13 @@ export class Room {
 
     const reader = new Reader(viewer, viewerAccessOf(board, viewer, this.live.hasEnded()), sink)
     this.#views.begin(reader, board, position)
-    if (this.readers.size === 0) this.#scheduleTimers(board)
+    if (this.readers.size === 0) this.#scheduleBoardTimer(board)
 
     this.readers.add(reader)
-    this.#presence.recount()
+    this.#presenceSender.recount()
     this.#handleModeratorReturn(reader, board)
 
-    reader.begin(this.#presence.frame())
+    reader.begin(this.#presenceSender.frame())
     this.#pulse.begin(reader)
 
     this.#reloader.reloadSoonIfStale()
@@ -104,11 +104,11 @@ export class Room {
   }
 
   noteWhoIsInRoom(ids: readonly Id[]): void {
-    this.#presence.noteWhoIsInRoom(ids)
+    this.#presenceSender.noteWhoIsInRoom(ids)
   }
 
   noteModeratorAway(awayMs: number | null): void {
-    this.#presence.noteModeratorAway(awayMs)
+    this.#presenceSender.noteModeratorAway(awayMs)
   }
 
   hideEarlyVotesIfStarted(): void {
@@ -129,10 +129,10 @@ export class Room {
 
   /** Stops all timers. There must be no readers left. */
   close(): void {
-    this.#clearTimers()
+    this.#clearBoardTimer()
     this.#views.close()
     this.#reloader.close()
-    this.#presence.close()
+    this.#presenceSender.close()
   }
 
   /** If this client is a moderator, ends the acting moderator's role and clears the "no moderator" notice. */
@@ -144,14 +144,14 @@ export class Room {
   }
 
   #onState(board: Board): void {
-    this.#clearTimers()
+    this.#clearBoardTimer()
     if (this.readers.size === 0) return
 
-    this.#scheduleTimers(board)
+    this.#scheduleBoardTimer(board)
     this.#views.flushSoon()
   }
 
-  #scheduleTimers(board: Board): void {
-    this.#clearTimers = scheduleNextTimer(this.live.boardId, board)
+  #scheduleBoardTimer(board: Board): void {
+    this.#clearBoardTimer = scheduleNextTimer(this.live.boardId, board)
   }
 }

@@ -56,8 +56,8 @@ export async function shiftSentReminders(tx: Tx, before: Event, after: Event): P
 }
 
 /**
- * Moves the messages that haven't begun to go out, also those that came due while the site was down. One to send now has the
- * time of its last save, and stays.
+ * Moves the messages that haven't begun to go out, also those that came due while the site was down. Send now stores `sendAt`
+ * equal to `updatedAt`, so such a message isn't moved. Nor is a draft, whose `sendAt` is null.
  */
 export async function shiftScheduledMessages(tx: Tx, before: Event, after: Event): Promise<void> {
   const shifted = await tx.$queryRaw<{ id: string; sendAt: Date }[]>`

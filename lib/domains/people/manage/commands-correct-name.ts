@@ -41,7 +41,8 @@ export async function saveCorrectedName(
 ): Promise<void> {
   if (owner.name === name) return
 
-  if ('hasSignedIn' in owner) await renamePerson(tx, owner, name)
+  const isPerson = 'hasSignedIn' in owner
+  if (isPerson) await renamePerson(tx, owner, name)
   await tx.subscription.updateMany({ where: { email: owner.email }, data: { name } })
   await recordAuditEntry(tx, actor, { act: 'name-corrected', subject: 'person', subjectId: owner.id })
 }
