@@ -24,7 +24,7 @@ COPY LICENSE /app/
 COPY lib/cli/container/entrypoint.sh /app/lib/cli/container/
 ENV NODE_ENV=production HOST=0.0.0.0 PORT=3000 QUORUM_DATA=/data QUORUM_PROGRAMS=/opt/programs
 # As in lib/cli/bootstrap/allocator-settings.mjs, since a container has no supervisor that sets them.
-ENV MALLOC_ARENA_MAX=2 MALLOC_MMAP_THRESHOLD_=1048576 MALLOC_TRIM_THRESHOLD_=1048576
+ENV MALLOC_ARENA_MAX=2 MALLOC_MMAP_THRESHOLD_=131072 MALLOC_TRIM_THRESHOLD_=1048576
 USER node
 WORKDIR /data
 EXPOSE 3000

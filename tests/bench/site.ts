@@ -52,13 +52,16 @@ export async function openSite(
 ): Promise<Site> {
   const { stops } = bench
   const folder = await stops.open(() => makeSiteFolder('bench-'), removeSiteFolder, 5_000)
-  const database = await stops.open(
-    () => startEmbeddedPostgres(folder),
-    (opened) => opened.stop(),
-    15_000,
-  )
+  const openDatabase = () =>
+    stops.open(
+      () => startEmbeddedPostgres(folder),
+      (opened) => opened.stop(),
+      15_000,
+    )
+  // Unless it needs the address first, the site starts its database, so that a release's has that release's settings.
+  const early = via && (await openDatabase())
   const port = await freePort()
-  const outside = via ? { DATABASE_URL: await via(database.url), DIRECT_URL: database.url } : {}
+  const outside = early ? { DATABASE_URL: await via(early.url), DIRECT_URL: early.url } : {}
   const identity = dataFolderIdentityOf(folder)
   const key = { NEXTAUTH_SECRET: identity.secret }
   const env = {
@@ -82,6 +85,7 @@ export async function openSite(
       ]
   const start = () => startProgram(bench, command, { cwd: clone ?? root, env }, /Quorum is at/)
   let program = await start()
+  const database = early ?? (await openDatabase())
   // With npm in between, the site's process is not the one that we started.
   const pid = () => pidOf(JSON.parse(readFileSync(join(folder, `site-${port}.json`), 'utf8')).signature)
   return {

@@ -1,11 +1,11 @@
 /**
  * Settings of glibc's malloc, from mallopt(3). By default, it has many arenas, and raises both thresholds after a large picture,
- * so freed memory stays with the process. Fixed at 1 MB, they save nearly as much as at 128 KB, with fewer system calls.
- * Other allocators ignore these variables. The Dockerfile has the same.
+ * so freed memory stays with the process. Setting them stops that. Trimming only from 1 MB saves system calls.
+ * The embedded PostgreSQL inherits them. Other allocators ignore these variables. The Dockerfile has the same.
  */
 const allocatorSettings = {
   MALLOC_ARENA_MAX: '2',
-  MALLOC_MMAP_THRESHOLD_: '1048576',
+  MALLOC_MMAP_THRESHOLD_: '131072',
   MALLOC_TRIM_THRESHOLD_: '1048576',
 }
 

@@ -116,11 +116,14 @@ export function spawnPostgresProgram(
 
 /**
  * A minimal environment for PostgreSQL, because PGPORT, PGDATA, locale and others would change its behavior.
- * libfaketime's variables are kept, so that database and site share a clock.
+ * libfaketime's variables are kept, so that database and site share a clock. So are malloc's, which save memory here too.
  */
 function minimalPostgresEnv(): NodeJS.ProcessEnv {
   const clock = Object.entries(process.env).filter(([name]) => /^(?:LD_PRELOAD|FAKETIME(?!_SHARED).*)$/.test(name))
+  const allocator = Object.entries(process.env).filter(([name]) => name.startsWith('MALLOC_'))
+
   return {
+    ...Object.fromEntries(allocator),
     ...(process.env.FAKETIME || process.env.FAKETIME_TIMESTAMP_FILE ? Object.fromEntries(clock) : {}),
     NODE_ENV: process.env.NODE_ENV ?? 'production',
     PATH: process.env.PATH,
