@@ -12,6 +12,7 @@ import {
 import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
 import { setOwnWantsReminders } from '#domains/people/account/reminder-choice'
 import { setOwnSubscription } from '#domains/people/subscriptions/commands'
+import { deleteOwnAccount } from '#domains/privacy/commands'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { timesIn } from '#tests/integration/support/invited-people'
@@ -176,6 +177,16 @@ it.each(refusals)('neither counts nor emails someone who %s', async (_way, refus
   expect(await group.pending()).toMatchObject({ added: 1, offer: null })
   expect(await readersAfter(11)).toEqual(['ana', 'bo', 'dee', 'una', 'wes'])
   expect(await group.pending()).toMatchObject({ added: 0, offer: null })
+})
+
+it('forgets someone who deletes their account while the email waits', async () => {
+  const { uma, write } = await aSmallGroup()
+  await write(shareNotes, checked)
+
+  valued(await deleteOwnAccount(uma, { email: uma.email, words: false }))
+
+  expect(await db().notesRequest.count({ where: { email: uma.email } })).toBe(0)
+  expect(await readersAfter(11)).toEqual(['ana', 'dee', 'una', 'wes'])
 })
 
 it.each(['event', 'site'])('is not offered, and sends nothing, if thank-yous are off for the %s', async (owner) => {
