@@ -2,9 +2,10 @@ import { randomUUID } from 'node:crypto'
 import { paths } from '#lib/paths'
 import { withDatabase } from '#tests/bench/community'
 import { addOrganizer } from '#tests/bench/members'
+import { photoAsCover } from '#tests/bench/photo'
 import { waitForRow } from '#tests/bench/poll'
 import { meetingWithNotes, nextMeeting, type Site } from '#tests/bench/site'
-import { photoAsCover, visitorOf } from '#tests/bench/visitor'
+import { visitorOf } from '#tests/bench/visitor'
 
 /** Prepares one run of a job, and returns the part that is measured. */
 export type Job = () => Promise<() => Promise<unknown>>

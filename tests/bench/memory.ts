@@ -6,11 +6,12 @@ import { addMeetingsAhead, withDatabase } from '#tests/bench/community'
 import { type Goal, goals } from '#tests/bench/goals'
 import { addMembers, addOrganizer } from '#tests/bench/members'
 import { type Figures, mediansOf, pairOf } from '#tests/bench/numbers'
+import { photoAsCover } from '#tests/bench/photo'
 import { openRelease, releaseNote } from '#tests/bench/release'
 import { listEvents, meetingWithNotes, nextMeeting, openSite, type Site } from '#tests/bench/site'
 import { blow, openOurs } from '#tests/bench/storm'
 import { row } from '#tests/bench/table'
-import { photoAsCover, type Visitor, visitorOf } from '#tests/bench/visitor'
+import { type Visitor, visitorOf } from '#tests/bench/visitor'
 import { momentsOf } from '#tests/bench/votes'
 
 const previews = 13
