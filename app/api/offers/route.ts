@@ -10,7 +10,7 @@ import { ok } from '#lib/result'
 
 /**
  * Receives an offer to help. A visitor's offer takes effect once the emailed link is confirmed. The answer never
- * reveals whether the address is known (rule 4).
+ * reveals whether the address is known (rule 4 in docs/architecture.md).
  */
 export const POST = handleForm(
   offerSomething,

@@ -13,7 +13,7 @@ import { ok } from '#lib/result'
 
 /**
  * Subscribes an address to future events, once the emailed link is confirmed. The answer never reveals whether the
- * address is known (rule 4).
+ * address is known (rule 4 in docs/architecture.md).
  */
 export const POST = handleForm(
   subscribe,

@@ -14,7 +14,7 @@ import { ok } from '#lib/result'
 
 /**
  * Receives the RSVP form. The RSVP takes effect once it is confirmed, by the email's code or link. The answer never
- * reveals whether the address is known (rule 4).
+ * reveals whether the address is known (rule 4 in docs/architecture.md).
  */
 export const POST = handleForm(
   askForSeat,
