@@ -7,11 +7,11 @@ import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
-/** A banner that says the site shows sample data. On localhost, it links to starting a real community. */
+/** A notice that says the site shows sample data. On localhost, it links to starting a real community. */
 export async function SampleNotice(): Promise<ReactNode> {
   if (!isSampleCommunity(await currentSite())) return null
   return (
-    <aside aria-label={t('Sample')} className="bg-surface/60 px-3 py-1.5 text-center text-fine">
+    <aside aria-label={t('Sample')}>
       {tRich('This is a sample<wideOnly> community, with made-up guests and monthly events</wideOnly>.', {
         wideOnly: <span className="max-sm:hidden" />,
       })}{' '}

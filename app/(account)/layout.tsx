@@ -1,11 +1,14 @@
 import type { ReactNode } from 'react'
 import { CurrentSiteShell } from '#app/current-site-shell.tsx'
 import { SampleNotice } from '#app/sample-notice.tsx'
+import { NoticeBar } from '#components/layout/notice-bar.tsx'
 
 export default function Layout({ children }: { children: ReactNode }): ReactNode {
   return (
     <CurrentSiteShell>
-      <SampleNotice />
+      <NoticeBar>
+        <SampleNotice />
+      </NoticeBar>
       {children}
     </CurrentSiteShell>
   )

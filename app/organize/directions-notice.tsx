@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
 import { changesDirectionsOrDoorCode } from '#domains/events/changes/cover-venue'
 import type { CoverAndVenue } from '#domains/events/changes/schema-cover-venue'
 import { getEventsWithGuestsAt } from '#domains/events/venue/queries-guests-at-place'
@@ -41,7 +41,9 @@ export async function DirectionsNotice({ directions, place, savedId }: Props): P
         {events.map(({ id, title, startsAt, timeZone }) => (
           <li key={id} className="wrap-anywhere">
             <bdi>{title}</bdi> · {formatUpcomingDay(startsAt, timeZone)} ·{' '}
-            <TextLink href={paths.organizeMessage(id, newId())}>{t('Write a message')}</TextLink>
+            <ButtonLink href={paths.organizeMessage(id, newId())} variant="secondary" size="small">
+              {t('Write a message')}
+            </ButtonLink>
           </li>
         ))}
       </ul>

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { CurrentSiteShell } from '#app/current-site-shell.tsx'
 import { SampleNotice } from '#app/sample-notice.tsx'
 import { EditorActionsProvider } from '#components/editor/editor-actions.tsx'
+import { NoticeBar } from '#components/layout/notice-bar.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { env } from '#lib/env'
@@ -12,15 +13,25 @@ import { autosave, findLinks, preview, upload } from './editor-actions.ts'
 export default function Layout({ children }: { children: ReactNode }): ReactNode {
   return (
     <CurrentSiteShell>
-      <SampleNotice />
-      {env().mailUrl ? null : (
-        <aside aria-label={t('Local mode')} className="bg-surface/60 px-3 py-1.5 text-center text-fine">
-          {tRich('No one gets emails from this site until it’s online. They go to the <link>local mailbox</link>.', {
-            link: <TextLink href={paths.localMail()} />,
-          })}
-        </aside>
-      )}
+      <NoticeBar>
+        <SampleNotice />
+        {env().mailUrl ? null : <LocalMailNotice />}
+      </NoticeBar>
       <EditorActionsProvider actions={{ autosave, findLinks, preview, upload }}>{children}</EditorActionsProvider>
     </CurrentSiteShell>
+  )
+}
+
+/** Phones have room for one line. After the sample's notice, which says enough, they show only the link. */
+function LocalMailNotice(): ReactNode {
+  return (
+    <aside aria-label={t('Local mode')}>
+      <span className="max-sm:[aside+aside>&]:hidden">
+        {tRich('No one gets emails<wideOnly> from this site until it’s online</wideOnly>.', {
+          wideOnly: <span className="max-sm:hidden" />,
+        })}{' '}
+      </span>
+      <TextLink href={paths.localMail()}>{t('Local mailbox')}</TextLink>
+    </aside>
   )
 }

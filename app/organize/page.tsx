@@ -29,6 +29,7 @@ import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 import { answerQuestion } from './actions.ts'
+import { loadEventFigures } from './event-figures.ts'
 import { EventOverviewCard } from './event-overview-card.tsx'
 import { GettingStarted } from './getting-started.tsx'
 
@@ -75,7 +76,11 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
       {turnout.page > 1 ? null : (
         <>
           {next?.event.ok ? (
-            <EventOverviewCard event={next.event.value} loadedView={next.view}>
+            <EventOverviewCard
+              event={next.event.value}
+              view={next.view}
+              figures={await loadEventFigures(actor, next.event.value, next.view)}
+            >
               <p className="eyebrow">{t('Next event')}</p>
               <h2 className="text-lead leading-tight wrap-anywhere sm:text-title">
                 <TextLink href={paths.organizeEvent(next.view.id)}>

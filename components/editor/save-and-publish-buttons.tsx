@@ -42,7 +42,7 @@ export function SaveAndPublishButtons({ isPublished, sharing, mayPublish = true,
         </SubmitButton>
       ) : null}
       <span className="hidden noscript:contents">
-        <SubmitButton formNoValidate name="intent" value="preview" variant="quiet">
+        <SubmitButton formNoValidate name="intent" value="preview" variant="secondary">
           {t('Preview')}
         </SubmitButton>
       </span>

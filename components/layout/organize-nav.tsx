@@ -1,5 +1,6 @@
-import { BookOpen, CalendarDays, CircleHelp, House, Settings, Users } from 'lucide'
+import { ArrowLeft, BookOpen, CalendarDays, CircleHelp, House, Settings, Users } from 'lucide'
 import { Fragment, type ReactNode } from 'react'
+import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
 import { perLanguage } from '#lib/language'
@@ -47,7 +48,6 @@ const sections = perLanguage(
           { key: 'audit', label: t('Audit log'), href: paths.organizeAudit() },
         ],
       },
-      { name: t('Help'), icon: CircleHelp, pages: [{ key: 'help', label: t('Help'), href: paths.help() }] },
     ] as const,
 )
 
@@ -60,14 +60,18 @@ type OrganizePage = { key: string; label: string; href: string; onlyWhenActive?:
 export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode {
   const { name, pages } = sectionOf(active)
   return (
-    <SectionNav open={name}>
-      {pages.length > 1 ? <PageLinks label={name} pages={pages} active={active} /> : null}
-    </SectionNav>
+    <Navigation>
+      <SectionLinks open={name}>
+        {pages.length > 1 ? <PageLinks label={name} pages={pages} active={active} /> : null}
+      </SectionLinks>
+    </Navigation>
   )
 }
 
+type EventNavProps = { event: { id: string; slug: string }; active: EventPageKey; edits: boolean }
+
 /** The navigation on an event's organizer pages. Moderators see only the pages that they may open. */
-export function EventNav({ id, active, edits }: { id: string; active: EventPageKey; edits: boolean }): ReactNode {
+export function EventNav({ event: { id, slug }, active, edits }: EventNavProps): ReactNode {
   const pages = [
     { key: 'overview', label: t('Overview'), href: paths.organizeEvent(id) },
     { key: 'guests', label: t('Guests'), href: paths.organizeGuests(id) },
@@ -75,36 +79,59 @@ export function EventNav({ id, active, edits }: { id: string; active: EventPageK
     { key: 'moderators', label: t('Roles'), href: paths.organizeModerators(id) },
     ...(edits ? [{ key: 'messages', label: t('Emails'), href: paths.organizeMessages(id) }] : []),
     { key: 'notes', label: t('Notes'), href: paths.organizeNotes(id) },
-    ...(edits
-      ? [{ key: 'edit', label: t('Edit'), href: paths.organizeEdit(id) }]
-      : [{ key: 'help', label: t('Help'), href: paths.help() }]),
+    ...(edits ? [{ key: 'edit', label: t('Edit'), href: paths.organizeEdit(id) }] : []),
+    { key: 'board', label: t('Board'), href: paths.board(slug) },
   ]
+  const links = <PageLinks label={t('This event')} pages={pages} active={active} />
+  if (!edits) return <Navigation className="organize-nav-moderator">{links}</Navigation>
+
   return (
-    <SectionNav open={edits ? sectionOf('events').name : null}>
-      <PageLinks label={t('This event')} pages={pages} active={active} />
-    </SectionNav>
+    <Navigation className="organize-nav-event">
+      <SectionLinks open={sectionOf('events').name} leadsBack>
+        {links}
+      </SectionLinks>
+    </Navigation>
   )
 }
 
-/** Lists the sections, with `children` below the open one. If no section is open, renders only `children`. */
-function SectionNav({ open, children }: { open: string | null; children: ReactNode }): ReactNode {
+/** `children`, and then Help. */
+function Navigation({ className, children }: { className?: string; children: ReactNode }): ReactNode {
   return (
     <div className="organize-side">
-      <nav aria-label={t('Organize')} className="organize-nav">
-        {open === null
-          ? children
-          : sections().map(({ name, icon, pages: [{ href }] }) => (
-              <Fragment key={name}>
-                <NavLink href={href} current={name === open}>
-                  <Icon of={icon} size={18} />
-                  {name}
-                </NavLink>
-                {name === open ? children : null}
-              </Fragment>
-            ))}
+      <nav aria-label={t('Organize')} className={cx('organize-nav', className)}>
+        {children}
+        <NavLink href={paths.help()} className="organize-help">
+          <Icon of={CircleHelp} size={18} />
+          {t('Help')}
+        </NavLink>
       </nav>
     </div>
   )
+}
+
+type SectionLinksProps = {
+  open: string
+  /** On narrow screens, the open section's link gets an arrow that points back. */
+  leadsBack?: boolean
+  children: ReactNode
+}
+
+/** Lists the sections, with `children` below the open one. */
+function SectionLinks({ open, leadsBack = false, children }: SectionLinksProps): ReactNode {
+  return sections().map(({ name, icon, pages: [{ href }] }) => (
+    <Fragment key={name}>
+      <NavLink href={href} current={name === open}>
+        <Icon of={icon} size={18} />
+        {name === open && leadsBack ? (
+          <span className="organize-back">
+            <Icon of={ArrowLeft} />
+          </span>
+        ) : null}
+        {name}
+      </NavLink>
+      {name === open ? children : null}
+    </Fragment>
+  ))
 }
 
 type PageLinksProps = { label: string; pages: readonly OrganizePage[]; active: string }
@@ -115,7 +142,7 @@ function PageLinks({ label, pages, active }: PageLinksProps): ReactNode {
       {pages
         .filter(({ key, onlyWhenActive }) => !onlyWhenActive || key === active)
         .map(({ key, label: words, href }) => (
-          <li key={key}>
+          <li key={key} data-page={key}>
             <NavLink href={href} current={key === active}>
               {words}
             </NavLink>

@@ -14,7 +14,7 @@ type PageProps = {
 /** The widths are `text` for reading, `narrow` for a form, and `organize` for the organizers’ pages. */
 export function Page({ width = 'wide', tight = false, className, children }: PageProps): ReactNode {
   const classes = cx(
-    'frame flex-1 pb-20 has-[>.organize-side]:pt-1.5 min-[75rem]:has-[>.organize-side]:pt-6',
+    'frame flex-1 pb-20 has-[>.organize-side]:pt-0 sm:has-[>.organize-side]:pt-1.5 min-[75rem]:has-[>.organize-side]:pt-6',
     tight ? 'pt-2 sm:pt-6' : 'pt-10 sm:pt-14',
     width !== 'wide' && `frame-${width}`,
   )
@@ -38,12 +38,12 @@ export function PageHeader({ kicker, title, lead, actions, className }: PageHead
   return (
     <header
       className={cx(
-        'mb-8 flex flex-wrap items-end justify-between gap-x-8 gap-y-5 sm:mb-10 [.organize-side~&]:mb-5',
+        'mb-8 flex flex-wrap items-end justify-between gap-x-8 gap-y-5 sm:mb-10 [.organize-side~&]:mb-5 [.organize-side~&]:gap-y-3',
         className,
       )}
     >
       <div className="min-w-0 max-w-[44rem]">
-        {kicker ? <p className="fact mb-2 text-muted">{kicker}</p> : null}
+        {kicker ? <p className="fact mb-2 text-muted [.organize-side~header_&]:mb-0.5">{kicker}</p> : null}
         <h1
           dir={typeof title === 'string' ? directionOf(title) : 'auto'}
           className="heading-tight text-display wrap-anywhere [.organize-side~header_&]:text-title"

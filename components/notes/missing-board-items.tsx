@@ -159,9 +159,7 @@ function NewItemsCard({ missing, hasRoom, onAddAll, children }: NewItemsCardProp
             {hasRoom ? null : ` ${t('There isn’t room for all of it.')}`}
           </p>
         </div>
-        {hasRoom ? (
-          <AddButton label={t('Add all')} variant="secondary" isAdded={missing.length === 0} onClick={onAddAll} />
-        ) : null}
+        {hasRoom ? <AddButton label={t('Add all')} isAdded={missing.length === 0} onClick={onAddAll} /> : null}
       </div>
       {children}
     </Card>
@@ -188,7 +186,7 @@ function MissingItemRow({ offer: item, isAdded, onAdd }: MissingItemRowProps): R
           {text}
         </p>
       </div>
-      <AddButton label={t('Add')} of={text} variant="quiet" isAdded={isAdded} onClick={onAdd} />
+      <AddButton label={t('Add')} of={text} isAdded={isAdded} onClick={onAdd} />
     </li>
   )
 }
@@ -198,13 +196,12 @@ type AddButtonProps = {
   /** The item's text, which screen readers get after the label. */
   of?: string
   isAdded: boolean
-  variant: 'secondary' | 'quiet'
   onClick: () => void
 }
 
 function AddButton({ label, of, isAdded, ...rest }: AddButtonProps): ReactNode {
   return (
-    <Button size="small" aria-disabled={isAdded} className="shrink-0 noscript:hidden" {...rest}>
+    <Button variant="secondary" size="small" aria-disabled={isAdded} className="shrink-0 noscript:hidden" {...rest}>
       <Icon of={isAdded ? Check : Plus} size={16} />
       {isAdded ? t('Added') : label}
       {of ? <span className="sr-only">: {of}</span> : null}

@@ -61,7 +61,7 @@ export function PhotosField({ text, scope, errors = [], defaultValue = '' }: Pro
                 onChange={(typed) => change((all) => all.with(at, { url, alt: typed }))}
               />
               <Button
-                variant="quiet"
+                variant="secondary"
                 size="small"
                 aria-label={t('Remove photo {number}', { number: at + 1 })}
                 onClick={() => change((all) => all.toSpliced(at, 1))}

@@ -9,15 +9,15 @@ import { t } from '#lib/translation/t'
 
 type Props = { url: string; event: Pick<NotesEvent, 'id' | 'status'>; stopSharing: FormAction }
 
-/** Above the editor of shared notes: their link, and the button that ends it. The link doesn't wrap, to keep Copy in sight on a phone. */
+/** Above the editor of shared notes: their link, and the button that ends it. */
 export function SharedLink({ url, event, stopSharing }: Props): ReactNode {
   return (
-    <section aria-labelledby="shared-link" className="mb-8 max-w-[46rem] [&_textarea]:whitespace-pre">
+    <section aria-labelledby="shared-link" className="mb-8 max-w-[46rem]">
       <h2 id="shared-link" className="field-label">
         {t('Link to these notes')}
       </h2>
       {isPublicEvent(event) ? null : <p className="text-muted">{t('It works once the event is published.')}</p>}
-      <CopyableTextBox label={t('Link to these notes')} text={url} button={t('Copy')} short>
+      <CopyableTextBox label={t('Link to these notes')} text={url} short>
         <SingleButtonForm
           action={stopSharing}
           fields={{ eventId: event.id }}

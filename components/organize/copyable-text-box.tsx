@@ -6,7 +6,7 @@ import { cx } from '#components/ui/cx.ts'
 import { useBrowserValue } from '#components/ui/use-browser-value.ts'
 import { t } from '#lib/translation/t'
 
-/** `children` are further buttons, beside Copy. */
+/** A `short` text is one line, with Copy beside it. `children` are further buttons, after Copy. */
 type Props = { label: string; button?: string; text: string; short?: boolean; children?: ReactNode }
 
 /** A read-only box that selects its text on focus. Has a Copy button if the browser offers the clipboard API. */
@@ -14,7 +14,7 @@ export function CopyableTextBox({
   label,
   text,
   short = false,
-  button = t('Copy to clipboard'),
+  button = short ? t('Copy') : t('Copy to clipboard'),
   children,
 }: Props): ReactNode {
   const box = useRef<HTMLTextAreaElement>(null)
@@ -29,8 +29,9 @@ export function CopyableTextBox({
       ),
     )
   }
+
   return (
-    <div className="mt-3 grid justify-items-start gap-3">
+    <div className="mt-3 flex flex-wrap items-center gap-2">
       <textarea
         ref={box}
         readOnly
@@ -39,21 +40,19 @@ export function CopyableTextBox({
         rows={short ? 1 : 3}
         onFocus={(event) => event.currentTarget.select()}
         // Use larger text on touch screens, because iPhones zoom in on a field with text below 16 px.
-        className={cx('input fact pointer-coarse:text-body', short && 'min-h-0')}
+        className={cx('input fact pointer-coarse:text-body', short && 'input-one-line')}
       />
-      <div className="flex flex-wrap items-center gap-3 empty:hidden">
-        {hasClipboard ? (
-          <Button variant="secondary" size="small" onClick={copy}>
-            {button}
-          </Button>
-        ) : null}
-        {children}
-        {hasClipboard ? (
-          <span role="status" className="text-fine text-muted">
-            {copied === null ? null : outcomeText(copied)}
-          </span>
-        ) : null}
-      </div>
+      {hasClipboard ? (
+        <Button variant="secondary" size="small" onClick={copy}>
+          {button}
+        </Button>
+      ) : null}
+      {children}
+      {hasClipboard ? (
+        <span role="status" className="text-fine text-muted empty:absolute">
+          {copied === null ? null : outcomeText(copied)}
+        </span>
+      ) : null}
     </div>
   )
 }

@@ -29,7 +29,7 @@ export function FolderButtons({ folder, count, decide }: ButtonsProps): ReactNod
       </SingleButtonForm>
       <SingleButtonForm action={decide} fields={{ ...fields, decision: 'dismiss' }}>
         <ConfirmButton
-          variant="quiet"
+          variant="secondary"
           size="small"
           question={t('Dismiss {count, plural, one {# link} other {# links}}?', { count })}
           text={t('You can’t undo this.')}

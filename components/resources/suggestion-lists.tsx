@@ -47,7 +47,7 @@ function DismissButton({
 }): ReactNode {
   return (
     <SingleButtonForm action={decline} fields={fields}>
-      <SubmitButton size="small" variant="quiet">
+      <SubmitButton size="small" variant="secondary">
         {tIn('reject a suggestion', 'Dismiss')}
         <span className="sr-only">: {fields.url}</span>
       </SubmitButton>
@@ -89,7 +89,7 @@ export function SuggestionList({ suggestions, folder = '', approve, decline }: S
                   <span className="sr-only">: {title}</span>
                 </SubmitButton>
               </SingleButtonForm>
-              <ButtonLink href={paths.organizeNewResource(url)} size="small" variant="quiet">
+              <ButtonLink href={paths.organizeNewResource(url)} size="small" variant="secondary">
                 {t('Edit first')}
                 <span className="sr-only">: {title}</span>
               </ButtonLink>
@@ -130,7 +130,7 @@ export function SuggestedLinksFromNotes({ links, add, decline }: SuggestedLinksF
                   <span className="sr-only">: {title || url}</span>
                 </SubmitButton>
               </SingleButtonForm>
-              <ButtonLink href={paths.suggest(url)} size="small" variant="quiet">
+              <ButtonLink href={paths.suggest(url)} size="small" variant="secondary">
                 {t('Edit first')}
                 <span className="sr-only">: {title || url}</span>
               </ButtonLink>

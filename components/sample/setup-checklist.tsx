@@ -69,7 +69,7 @@ export function SetupChecklist({ done, mode, hide }: Props): ReactNode {
           {steps.every(({ isDone }) => isDone) ? t('You’re all set') : t('First steps')}
         </h2>
         <SingleButtonForm action={hide} fields={{}}>
-          <SubmitButton variant="quiet" size="small">
+          <SubmitButton variant="secondary" size="small">
             {t('Hide checklist')}
           </SubmitButton>
         </SingleButtonForm>

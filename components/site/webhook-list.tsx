@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
+import { RowMenu } from '#components/organize/row-menu.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
@@ -44,7 +45,7 @@ export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
               short
             />
           </details>
-          <div className="flex flex-wrap items-start gap-3">
+          <div className="flex flex-wrap items-start justify-between gap-3">
             <SingleButtonForm action={test} fields={{ id }} className="grid gap-2">
               <SubmitButton variant="secondary" size="small">
                 {tRich('Send test<hidden> to {address}</hidden>', {
@@ -54,16 +55,17 @@ export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
               </SubmitButton>
             </SingleButtonForm>
             <SingleButtonForm action={remove} fields={{ id }} className="grid gap-2">
-              <ConfirmButton
-                variant="quiet"
-                size="small"
-                question={t('Remove this webhook?')}
-                text={t('It won’t hear from this site anymore. This also deletes its log.')}
-                yes={t('Remove')}
-              >
-                {t('Remove')}
-                <span className="sr-only">: {truncateWebhookUrl(url)}</span>
-              </ConfirmButton>
+              <RowMenu row={truncateWebhookUrl(url)}>
+                <ConfirmButton
+                  variant="secondary"
+                  question={t('Remove this webhook?')}
+                  text={t('It won’t hear from this site anymore. This also deletes its log.')}
+                  yes={t('Remove')}
+                >
+                  {t('Remove')}
+                  <span className="sr-only">: {truncateWebhookUrl(url)}</span>
+                </ConfirmButton>
+              </RowMenu>
             </SingleButtonForm>
           </div>
         </li>

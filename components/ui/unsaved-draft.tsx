@@ -165,7 +165,9 @@ export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode 
               <>{tRich('They’re from {time}.', { time: autosave.resumedAt })} </>
             ) : null}
             {tRich('Save them below, or <button>Discard changes</button>', {
-              button: <button {...discardButtonProps} className={buttonClass({ variant: 'quiet', size: 'small' })} />,
+              button: (
+                <button {...discardButtonProps} className={buttonClass({ variant: 'secondary', size: 'small' })} />
+              ),
             })}
           </p>
         </Notice>

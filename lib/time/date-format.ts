@@ -8,6 +8,7 @@ import {
   formatLocalMonthAndDay,
   formatLocalShortMonthAndDay,
   formatLocalTime,
+  formatLocalTimeRange,
   formatLocalTimestamp,
   formatLocalUpcomingDay,
   formatYourTime,
@@ -75,6 +76,18 @@ export function formatEventTime(
   if (!hasTime) return dayOf(start)
 
   return withZoneName(formatLocalDateTimeRange(start, localTimeAt(endsAt, timeZone), hourCycle, dayOf), event)
+}
+
+/** An event's time without its first day: "6:00 – 7:00 PM PT". It always names the zone. */
+export function formatEventHours(
+  { startsAt, endsAt, timeZone }: { startsAt: Date; endsAt: Date; timeZone: string },
+  hourCycle: HourCycle,
+  withYear: boolean,
+): string {
+  const dayOf = withYear ? formatLocalDay : formatLocalUpcomingDay
+  const hours = formatLocalTimeRange(localTimeAt(startsAt, timeZone), localTimeAt(endsAt, timeZone), hourCycle, dayOf)
+
+  return withZoneName(hours, { timeZone })
 }
 
 /** Adds the zone to an event's time, unless everyone meets in person: "(Berlin)" would then read as the place. */

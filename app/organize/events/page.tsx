@@ -9,7 +9,6 @@ import { ListSearchForm } from '#components/search/list-search-form.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Pager } from '#components/ui/form/pager.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
 import { getEventsPage } from '#domains/events/lists/queries'
 import { mayEditEvents } from '#domains/events/policy'
 import { getApprovalCounts } from '#domains/events/seats-and-waitlist/approval'
@@ -74,7 +73,11 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
       {filter || series.length === 0 || aheadPage > 1 || pastPage > 1 ? null : (
         <Section
           title={tIn('plural', 'Series')}
-          aside={<TextLink href={paths.organizeNewSeries()}>{t('New series')}</TextLink>}
+          aside={
+            <ButtonLink href={paths.organizeNewSeries()} variant="secondary" size="small">
+              {t('New series')}
+            </ButtonLink>
+          }
         >
           <SeriesTable series={series} />
         </Section>

@@ -54,12 +54,14 @@ export default async function OrganizeLibraryPage({
         title={t('Library')}
         actions={
           <>
-            <ButtonLink href={paths.organizeEntry('new')}>{t('New page')}</ButtonLink>
-            <ButtonLink href={paths.organizeResource('new')} variant="secondary">
+            <ButtonLink href={paths.organizeEntry('new')} size="small">
+              {t('New page')}
+            </ButtonLink>
+            <ButtonLink href={paths.organizeResource('new')} variant="secondary" size="small">
               {t('Add a resource')}
             </ButtonLink>
             {library.found > 0 ? (
-              <ButtonLink href={paths.organizeDeadLinks()} variant="quiet">
+              <ButtonLink href={paths.organizeDeadLinks()} variant="secondary" size="small">
                 {t('Check links')}
               </ButtonLink>
             ) : null}

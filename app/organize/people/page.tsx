@@ -11,7 +11,6 @@ import { UnconfirmedSubscribers } from '#components/people/subscriptions/unconfi
 import { PeopleSearch } from '#components/search/people-search.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Pager } from '#components/ui/form/pager.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
 import { getPeople } from '#domains/organize/queries-people'
 import { peopleQuery } from '#domains/people/manage/schema'
 import {
@@ -72,16 +71,16 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
           withdraw={isMembersOnly(site) ? withdraw : null}
         />
       ) : null}
-      <p className="mb-4 flex flex-wrap gap-x-5 gap-y-2 text-fine empty:hidden">
+      <p className="mb-4 flex flex-wrap gap-3 empty:hidden">
         {show === 'subscribers' && counts.subscribers > 0 ? (
-          <TextLink className="touch" href={paths.organizeMessages(null)}>
+          <ButtonLink href={paths.organizeMessages(null)} variant="secondary" size="small">
             {t('Write to subscribers')}
-          </TextLink>
+          </ButtonLink>
         ) : null}
         {showsSubscriptions(show) && counts.subscribers + counts.unsubscribed > 0 ? (
-          <a className="text-link touch" href={paths.api.subscriptions()}>
+          <ButtonLink href={paths.api.subscriptions()} plain variant="secondary" size="small">
             {t('Download CSV')}
-          </a>
+          </ButtonLink>
         ) : null}
       </p>
       <PeopleTable

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { ButtonLink } from '#components/ui/button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -32,12 +33,12 @@ export function LinksFromBoardNotesTable({ addresses, decline }: Props): ReactNo
           <span key="topic" dir="auto" className="wrap-anywhere">
             {topic}, <TextLink href={paths.board(event.slug)}>{event.title}</TextLink>
           </span>,
-          <TextLink key="shelf" href={paths.suggest(url)}>
+          <ButtonLink key="shelf" href={paths.suggest(url)} variant="secondary" size="small">
             {t('Add to library')}
             <span className="sr-only">: {url}</span>
-          </TextLink>,
+          </ButtonLink>,
           <SingleButtonForm key="decline" action={decline} fields={{ url }}>
-            <SubmitButton size="small" variant="quiet">
+            <SubmitButton size="small" variant="secondary">
               {t('Dismiss')}
               <span className="sr-only">: {url}</span>
             </SubmitButton>

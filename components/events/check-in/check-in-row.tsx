@@ -1,6 +1,7 @@
 import type { MouseEvent, ReactNode } from 'react'
 import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { useJustChanged } from '#components/ui/use-just-changed.ts'
 import { type CheckInRow, checkInButtonLabel, checkInStatusText } from '#domains/events/check-in/view'
 import { guestDisplayName } from '#domains/events/guests/view'
@@ -39,10 +40,14 @@ function CheckInButton({ guest, isOrganizer, onPress }: Props): ReactNode {
     if (event.detail < 2 && !hasJustChanged) onPress()
   }
 
+  // Only the guests who are still expected get the large button, so that they stand out.
+  const isExpected = guest.state === 'going' && !guest.came
+
   return (
     <Button
-      variant={guest.came || guest.state !== 'going' ? 'quiet' : 'secondary'}
-      className="whitespace-nowrap"
+      variant="secondary"
+      size={isExpected ? 'medium' : 'small'}
+      className={cx('whitespace-nowrap', !isExpected && 'justify-self-end')}
       aria-label={`${label} ${guestDisplayName(guest)}`}
       onClick={press}
     >

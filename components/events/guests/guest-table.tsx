@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react'
+import { RowMenu } from '#components/organize/row-menu.tsx'
 import { SortMenu } from '#components/organize/sort-menu.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { Badge } from '#components/ui/badge.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
@@ -112,20 +114,14 @@ export function GuestTable({
             <Timestamp at={guest.askedAt} zone={zone} />
           </OnPhone>,
           !isActiveRsvp(guest.state) ? null : (
-            <span key="change" className="flex flex-wrap items-center gap-x-3 max-sm:justify-end">
+            <span key="change" className="flex flex-wrap items-center justify-end gap-2">
               {seat && (isOnWaitlist(guest.state) || guest.wanted) ? (
                 <GiveSeatForm action={seat} {...{ eventId, guest, pools }} />
               ) : null}
-              <TextLink
+              <RemoveGuestLink
+                guest={guest}
                 href={paths.organizeGuests(eventId, { q, show, sort, page, remove: guest.id })}
-                className="inline-flex min-h-8 items-center"
-              >
-                {guest.state === 'to-approve' ? t('Decline') : t('Remove')}
-                <span className="sr-only">
-                  {' '}
-                  <bdi>{guestDisplayName(guest)}</bdi>
-                </span>
-              </TextLink>
+              />
             </span>
           ),
         ],
@@ -136,7 +132,30 @@ export function GuestTable({
 
 function GuestName({ guest, isLink }: { guest: ManagedGuest; isLink: boolean }): ReactNode {
   const name = <bdi>{guest.name || t('No name yet')}</bdi>
-  return isLink ? <TextLink href={paths.organizePerson(guest.id)}>{name}</TextLink> : name
+  if (!isLink) return name
+
+  return (
+    <TextLink href={paths.organizePerson(guest.id)} className="title-link">
+      {name}
+    </TextLink>
+  )
+}
+
+/** Decline is one of two usual answers to a request, so it isn't in the menu. */
+function RemoveGuestLink({ guest, href }: { guest: ManagedGuest; href: string }): ReactNode {
+  const name = guestDisplayName(guest)
+  const isRequest = guest.state === 'to-approve'
+  const link = (
+    <ButtonLink href={href} variant="secondary" size={isRequest ? 'small' : 'medium'}>
+      {isRequest ? t('Decline') : t('Remove')}
+      <span className="sr-only">
+        {' '}
+        <bdi>{name}</bdi>
+      </span>
+    </ButtonLink>
+  )
+
+  return isRequest ? link : <RowMenu row={name}>{link}</RowMenu>
 }
 
 type GiveSeatProps = Pick<GuestTableProps, 'eventId' | 'pools'> & { action: FormAction; guest: ManagedGuest }

@@ -42,7 +42,9 @@ export function InviteSubscribersPrompt({ eventId, timeZone, announcement, membe
     <>
       {children}
       {announcement?.state === 'sent' && announcement.late > 0 ? (
-        <TextLink href={paths.organizeAnnounce(eventId)}>{inviteMoreLabel(announcement.late)}</TextLink>
+        <ButtonLink href={paths.organizeAnnounce(eventId)} variant="secondary" size="small">
+          {inviteMoreLabel(announcement.late)}
+        </ButtonLink>
       ) : null}
       {announcement ? (
         <p className="text-fine text-muted">

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { Pager } from '#components/ui/form/pager.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -33,7 +34,11 @@ export function MessageDeliveryStatus({ eventId, id, outcome }: Props): ReactNod
     <>
       <p className="mb-6">
         {numbers.join(', ')}.{' '}
-        {failed > 0 ? <TextLink href={paths.organizeMail()}>{t('Resend failed emails')}</TextLink> : null}
+        {failed > 0 ? (
+          <ButtonLink href={paths.organizeMail()} variant="secondary" size="small">
+            {t('Resend failed emails')}
+          </ButtonLink>
+        ) : null}
       </p>
       <Table
         caption={t('Recipients, failed ones first')}

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
+import { ButtonLink } from '#components/ui/button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import type { ReminderView } from '#domains/events/reminders/queries'
 import type { OptionalMail } from '#domains/events/rules-reminders'
@@ -75,7 +75,9 @@ export function ReminderSwitches({ reminders, needsSeatLimit, regularsSkipDay, e
                 {event ? <p className="text-fine text-muted">{reminderStatusText(view, event.timeZone)}</p> : null}
               </div>
               {event && offForSite ? (
-                <TextLink href={paths.organizeAutomaticMails()}>{t('Off for events like this')}</TextLink>
+                <ButtonLink href={paths.organizeAutomaticMails()} variant="secondary" size="small">
+                  {t('Off for events like this')}
+                </ButtonLink>
               ) : (
                 <SubmitButton variant="secondary" size="small">
                   {on ? t('Turn off') : t('Turn on')}
@@ -106,9 +108,9 @@ function SeatLimitChoice({ needsSeatLimit, affectsBoth, action }: SeatLimitChoic
       key={String(needsSeatLimit)}
       action={action}
       fields={{ reminder: 'all-without-seat-limit', to: needsSeatLimit ? 'on' : 'off' }}
-      className="flex flex-wrap items-baseline gap-x-3"
+      className="mt-3 flex flex-wrap items-baseline gap-x-3 gap-y-1"
     >
-      <SubmitButton variant="quiet" size="small" className="-ms-3.5">
+      <SubmitButton variant="secondary" size="small">
         {needsSeatLimit ? t('Include events with no seat limit') : t('Leave out events with no seat limit')}
       </SubmitButton>
       {affectsBoth ? <p className="text-fine text-muted">{t('The same goes for “Still coming?”.')}</p> : null}

@@ -1,11 +1,15 @@
 import type { ReactNode } from 'react'
+import type { DetailRow } from '#components/ui/labeled-details-list.tsx'
 import { averageRatingOf, MIN_RATINGS, type Ratings } from '#domains/board/view/ratings'
 import { seatModes } from '#domains/events/schema'
 import type { EventView } from '#domains/events/view'
 import { formatRating } from '#lib/text/wording'
 import { t, tIn } from '#lib/translation/t'
 
-type Figure = [label: string, value: ReactNode]
+export type Figure = [label: string, value: ReactNode]
+
+/** The first figures are on the overview's card, and the others among its details. */
+const figuresOnCard = 3
 
 const mutedText = (words: string) => <span className="font-normal font-text text-body text-muted">{words}</span>
 
@@ -16,7 +20,7 @@ const seatsTakenValue = ({ going, capacity }: { going: number; capacity: number 
   </>
 )
 
-type Props = {
+type Counts = {
   event: Pick<EventView, 'going' | 'capacity' | 'waiting' | 'pools' | 'came'>
   past: boolean
   /** Null if the viewer may not see these numbers. */
@@ -27,7 +31,8 @@ type Props = {
   ratings: Ratings | null
 }
 
-export function EventStatistics({ event, past, invitees, topics, leftOver = 0, ratings }: Props): ReactNode {
+/** An event's figures, the most important first. */
+export function figuresOf({ event, past, invitees, topics, leftOver = 0, ratings }: Counts): Figure[] {
   const { going, pools, came } = event
   const seats: Figure[] = pools
     ? seatModes.map((mode) => [
@@ -47,26 +52,42 @@ export function EventStatistics({ event, past, invitees, topics, leftOver = 0, r
   ]
   const ofUpcoming: Figure[] = [
     ...seats,
-    ...unlessZero(t('can’t make it'), invitees?.declined),
-    ...unlessZero(t('no answer'), invitees?.unanswered),
     ...unlessZero(t('waitlist'), waiting),
     ...unlessZero(t('{count, plural, one {topic} other {topics}}', { count: topics }), topics),
+    ...unlessZero(t('no answer'), invitees?.unanswered),
+    ...unlessZero(t('can’t make it'), invitees?.declined),
   ]
-  const figures = [
-    ...unlessZero(t('invited'), invitees?.invited),
+
+  return [
     ...(past ? ofPast : ofUpcoming),
+    ...unlessZero(t('invited'), invitees?.invited),
     ...unlessZero(t('{count, plural, one {topic left over} other {topics left over}}', { count: leftOver }), leftOver),
   ]
+}
+
+export function EventStatistics({ figures }: { figures: readonly Figure[] }): ReactNode {
   return (
-    <dl className="flex flex-wrap gap-x-6 gap-y-3">
-      {figures.map(([label, value]) => (
-        <div key={label} className="flex flex-col-reverse">
+    <dl className="flex gap-x-6 sm:gap-x-8">
+      {figures.slice(0, figuresOnCard).map(([label, value]) => (
+        <div key={label} className="flex flex-col-reverse justify-end">
           <dt className="fact text-muted">{label}</dt>
           <dd className="heading h-9 text-title whitespace-nowrap">{value}</dd>
         </div>
       ))}
     </dl>
   )
+}
+
+/** The figures that the card has no room for, as a row of details. */
+export function furtherFigureRows(figures: readonly Figure[]): DetailRow[] {
+  const further = figures.slice(figuresOnCard).map(([label, value]) => (
+    <li key={label}>
+      <b>{value}</b> {label}
+    </li>
+  ))
+  if (further.length === 0) return []
+
+  return [{ label: t('More numbers'), value: <ul className="flex flex-wrap gap-x-4">{further}</ul> }]
 }
 
 function unlessZero(label: string, count = 0): Figure[] {

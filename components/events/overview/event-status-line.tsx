@@ -8,36 +8,19 @@ import { seatModes } from '#domains/events/schema'
 import { seatsTakenLabel } from '#domains/events/seats-and-waitlist/view'
 import { modeNames } from '#domains/events/view'
 import { withLabel } from '#lib/text/wording'
-import { formatEventTime } from '#lib/time/date-format'
+import { formatDay, formatEventHours, formatUpcomingDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 import { StatusBadge } from './status-badge.tsx'
 
-type EventStatusLineProps = { event: ManagedEvent; now: Date; seats?: boolean }
+type Props = { event: ManagedEvent; now: Date }
 
-export function EventStatusLine({ event, now, seats = true }: EventStatusLineProps): ReactNode {
-  const { status, startsAt, endsAt, overAt, startTime, timeZone, parties, hasNotes } = event
-  const state = {
-    status,
-    startsAt: startsAt.toISOString(),
-    overAt: overAt.toISOString(),
-    hasTime: startTime !== null,
-    hasNotes,
-  }
-  const past = overAt <= now
-  const toApprove = status === 'published' && !past ? countExpectedGuests(parties).toApprove : 0
-  const times = { startsAt, endsAt, timeZone, hasTime: startTime !== null }
+export function EventStatusLine({ event, now }: Props): ReactNode {
+  const past = event.overAt <= now
   return (
     <span className="flex flex-wrap items-center gap-x-3 gap-y-1 text-fine sm:gap-x-4 sm:text-body">
-      {event.skippedFrom ? (
-        <Badge tone="no">{t('Skipped')}</Badge>
-      ) : (
-        <StatusBadge event={state} hasSharedNotes={event.hasSharedNotes} now={now} />
-      )}
-      <span className="text-pretty">
-        <TimeText write={(hourCycle) => formatEventTime(times, hourCycle, past)} />
-        {startTime ? '' : `, ${t('time not recorded')}`}
-      </span>
-      {!seats ? null : event.separateSeats ? (
+      <EventBadges event={event} now={now} />
+      <EventTime event={event} now={now} />
+      {event.separateSeats ? (
         seatModes.map((mode) => (
           <SeatsTaken
             key={mode}
@@ -50,7 +33,47 @@ export function EventStatusLine({ event, now, seats = true }: EventStatusLinePro
       ) : (
         <SeatsTaken capacity={event.capacity} going={countSeatsTaken(event)} past={past} />
       )}
+    </span>
+  )
+}
+
+/** The event's status, and how many RSVPs wait for approval. */
+export function EventBadges({ event, now }: Props): ReactNode {
+  if (event.skippedFrom) return <Badge tone="no">{t('Skipped')}</Badge>
+
+  const { status, startsAt, overAt, startTime, parties, hasNotes } = event
+  const state = {
+    status,
+    startsAt: startsAt.toISOString(),
+    overAt: overAt.toISOString(),
+    hasTime: startTime !== null,
+    hasNotes,
+  }
+  const toApprove = status === 'published' && overAt > now ? countExpectedGuests(parties).toApprove : 0
+
+  return (
+    <>
+      <StatusBadge event={state} hasSharedNotes={event.hasSharedNotes} now={now} />
       {toApprove > 0 ? <Badge tone="now">{t('{count} to approve', { count: toApprove })}</Badge> : null}
+    </>
+  )
+}
+
+/** The event's day and hours. If they don't fit in one line, the hours move to the next one whole. */
+export function EventTime({ event, now }: Props): ReactNode {
+  const withYear = event.overAt <= now
+  const day = (withYear ? formatDay : formatUpcomingDay)(event.startsAt, event.timeZone)
+
+  return (
+    <span>
+      {`${day}, `}
+      <span className="inline-block">
+        {event.startTime === null ? (
+          t('time not recorded')
+        ) : (
+          <TimeText write={(hourCycle) => formatEventHours(event, hourCycle, withYear)} />
+        )}
+      </span>
     </span>
   )
 }

@@ -113,7 +113,7 @@ export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }:
     return removing.ok ? (
       <SingleButtonForm action={remove} fields={{ id: event.id }} className="mt-12 grid justify-items-start gap-3">
         <ConfirmButton
-          variant="quiet"
+          variant="secondary"
           question={t('Delete this draft?')}
           text={[
             ...removing.value.effects,

@@ -1,4 +1,4 @@
-import { Copy, Globe, Repeat, StickyNote } from 'lucide'
+import { Copy, Globe, Repeat } from 'lucide'
 import type { ReactNode } from 'react'
 import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/guest-counts.ts'
 import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
@@ -13,18 +13,20 @@ import { modeLabel } from '#domains/events/view'
 import { isolateBidi } from '#domains/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { type Figure, furtherFigureRows } from './event-statistics.tsx'
 
 type Props = {
   event: ManagedEvent
   past: boolean
   edits: boolean
   url: string
+  figures: readonly Figure[]
   /** The names of the last few guests who got a seat. */
   names: readonly string[]
   unconfirmed: number
 }
 
-export function EventSummary({ event, past, edits, url, names, unconfirmed }: Props): ReactNode {
+export function EventSummary({ event, past, edits, url, figures, names, unconfirmed }: Props): ReactNode {
   const { id, slug, place, joinUrl, joinDetails, moderators, parties, seriesId } = event
   const mode = event.mode as Parameters<typeof modeLabel>[0]
   const online = mode !== 'in-person' && !past
@@ -32,7 +34,6 @@ export function EventSummary({ event, past, edits, url, names, unconfirmed }: Pr
   const plusOnes = countSeatedPeople(parties) - going
   const links = [
     { label: t('Event page'), icon: Globe, href: paths.event(slug) },
-    { label: t('Board'), icon: StickyNote, href: paths.board(slug) },
     ...(edits ? [{ label: t('Copy event'), icon: Copy, href: paths.organizeEventCopy(id) }] : []),
     ...(edits && !seriesId ? [{ label: t('Repeat event'), icon: Repeat, href: paths.organizeNewSeries(id) }] : []),
   ]
@@ -56,6 +57,7 @@ export function EventSummary({ event, past, edits, url, names, unconfirmed }: Pr
             ...(unconfirmed > 0 && !past
               ? [{ label: t('Not confirmed yet'), value: peopleCountText(unconfirmed) }]
               : []),
+            ...furtherFigureRows(figures),
             {
               label: t('Moderators'),
               value: <span dir="auto">{moderators.map(({ name }) => name).join(', ') || t('No one yet')}</span>,
@@ -98,7 +100,7 @@ export function EventSummary({ event, past, edits, url, names, unconfirmed }: Pr
       <Card as="section">
         <h2 className="text-lead">{t('Links')}</h2>
         {event.status === 'published' && !past ? (
-          <CopyableTextBox label={t('Link to the event')} text={url} button={t('Copy link')} short />
+          <CopyableTextBox label={t('Link to the event')} text={url} short />
         ) : null}
         <ul className="mt-2 divide-y divide-line">
           {links.map(({ label, icon, href }) => (

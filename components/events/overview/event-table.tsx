@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -149,8 +150,8 @@ function EventQuickActionLink({ event, now }: { event: EventView; now: Date }): 
         ? [tRich('Notes<hidden> of {title}</hidden>', { title: name, hidden }), paths.organizeNotes(id)]
         : [tRich('Board<hidden> of {title}</hidden>', { title: name, hidden }), paths.board(slug)]
   return (
-    <TextLink href={href} className="inline-flex min-h-8 items-center">
+    <ButtonLink href={href} variant="secondary" size="small">
       {label}
-    </TextLink>
+    </ButtonLink>
   )
 }

@@ -29,7 +29,7 @@ export function OrganizeEventLayout({
 }): ReactNode {
   return (
     <Page className="group/organize">
-      {alone ? null : <EventNav id={event.id} active={room} edits={edits} />}
+      {alone ? null : <EventNav event={event} active={room} edits={edits} />}
       <SuccessNotice done={done} />
       {room === 'overview' ? null : (
         <header className="mb-4 grid gap-1 sm:mb-6 sm:gap-2">

@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react'
+import { RowMenu } from '#components/organize/row-menu.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { TextLink } from '#components/ui/text-link.tsx'
 import { guestDisplayName } from '#domains/events/guests/view'
 import { openRolesPhrase, type RoleHolderView, roleNames } from '#domains/events/roles/view'
 import type { SuggestedPerson } from '#domains/people/manage/view'
@@ -74,12 +75,12 @@ export function EventRoles({
         </ul>
       )}
       {needed || actions ? (
-        <p>
+        <p className="flex flex-wrap items-center gap-x-4 gap-y-2">
           {needed ? `${t('Still needed: {roles}.', { roles: needed })} ` : null}
           {actions ? (
-            <TextLink href={`${paths.organizeEdit(eventId)}#event-wantedModerators`}>
+            <ButtonLink href={`${paths.organizeEdit(eventId)}#event-wantedModerators`} variant="secondary" size="small">
               {needed ? t('Change the numbers') : t('Let members claim roles')}
-            </TextLink>
+            </ButtonLink>
           ) : null}
         </p>
       ) : null}
@@ -105,7 +106,7 @@ function roleHolderDetails({ role, name, email, waits, hasSeat }: RoleHolderView
 function RoleHolderRow({ name, detail, children }: { name: string; detail: string; children: ReactNode }): ReactNode {
   return (
     <li className="flex flex-wrap items-center justify-between gap-x-4 gap-y-2 border-line border-b py-4">
-      <span className="min-w-0">
+      <span className="min-w-0 flex-[1_1_12rem]">
         <span dir="auto" className="block font-semibold wrap-anywhere">
           {name}
         </span>
@@ -126,7 +127,7 @@ type RoleButtonsProps = {
 function RoleButtons({ eventId, person, seats, actions }: RoleButtonsProps): ReactNode {
   const { role, personId, email, waits } = person
   return (
-    <span className="flex flex-wrap gap-2">
+    <span className="ms-auto flex flex-wrap gap-2">
       {waits ? (
         <SingleButtonForm
           action={actions.assign}
@@ -182,23 +183,27 @@ function RemoveRoleButton({ action, fields, name, duty, waits = false }: RemoveR
   const { decline, remove, emailNotice } = roleRemovalTexts(name)[duty]
   const { question, yes } = waits ? decline : remove
   const hidden = <span className="sr-only" />
+  const button = (
+    <ConfirmButton
+      variant="secondary"
+      size={waits ? 'small' : 'medium'}
+      question={question}
+      text={
+        duty === 'moderator' && !waits
+          ? t('They can no longer run this event’s board or see its guests.')
+          : `${emailNotice} ${t('If they have a seat, they keep it.')}`
+      }
+      yes={yes}
+    >
+      {waits
+        ? tRich('Decline <hidden>{name}</hidden>', { name, hidden })
+        : tRich('Remove <hidden>{name}</hidden>', { name, hidden })}
+    </ConfirmButton>
+  )
+
   return (
-    <SingleButtonForm action={action} fields={fields} className="grid gap-2">
-      <ConfirmButton
-        variant="secondary"
-        size="small"
-        question={question}
-        text={
-          duty === 'moderator' && !waits
-            ? t('They can no longer run this event’s board or see its guests.')
-            : `${emailNotice} ${t('If they have a seat, they keep it.')}`
-        }
-        yes={yes}
-      >
-        {waits
-          ? tRich('Decline <hidden>{name}</hidden>', { name, hidden })
-          : tRich('Remove <hidden>{name}</hidden>', { name, hidden })}
-      </ConfirmButton>
+    <SingleButtonForm action={action} fields={fields} className="ms-auto grid justify-items-end gap-2">
+      {waits ? button : <RowMenu row={name}>{button}</RowMenu>}
     </SingleButtonForm>
   )
 }

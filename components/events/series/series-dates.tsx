@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
 import { ModerationCell } from '#components/events/roles/moderation.tsx'
+import { RowMenu } from '#components/organize/row-menu.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -61,7 +63,7 @@ export function SeriesDates({
           <DateModerators key="moderators" date={date} moderation={moderation} />,
           <DateStatus key="status" date={date} now={now} />,
           <GoingCount key="going" date={date} />,
-          <SkipOrRestoreDateButton key="change" seriesId={seriesId} date={date} skip={skip} restore={restore} />,
+          <DateAction key="change" seriesId={seriesId} date={date} skip={skip} restore={restore} />,
         ],
       }))}
     />
@@ -127,7 +129,8 @@ function GoingCount({ date: { event } }: { date: SeriesDate }): ReactNode {
   return <OnPhone words={event.going > 0 ? words : null}>{event.going}</OnPhone>
 }
 
-function SkipOrRestoreDateButton({
+/** Cancel event or Skip in a menu, or Restore for a skipped date. */
+function DateAction({
   seriesId,
   date: { date, event },
   skip,
@@ -139,20 +142,28 @@ function SkipOrRestoreDateButton({
   restore: FormAction
 }): ReactNode {
   if (event?.status === 'cancelled') return null
-  const day = <span className="sr-only"> {formatDay(new Date(`${date}T12:00:00Z`), 'UTC')}</span>
+
+  const day = formatDay(new Date(`${date}T12:00:00Z`), 'UTC')
+  const hiddenDay = <span className="sr-only"> {day}</span>
   if (event?.begun)
     return event.status === 'published' ? (
-      <TextLink href={paths.organizeCancel(event.id)} className="inline-flex min-h-8 items-center">
-        {t('Cancel event')}
-        {day}
-      </TextLink>
+      <RowMenu row={day}>
+        <ButtonLink href={paths.organizeCancel(event.id)} variant="secondary">
+          {t('Cancel event')}
+          {hiddenDay}
+        </ButtonLink>
+      </RowMenu>
     ) : null
+
+  const button = (
+    <SubmitButton variant="secondary" size={event ? 'medium' : 'small'}>
+      {event ? t('Skip') : t('Restore')}
+      {hiddenDay}
+    </SubmitButton>
+  )
   return (
     <SingleButtonForm action={event ? skip : restore} fields={{ id: seriesId, date }}>
-      <SubmitButton variant="secondary" size="small">
-        {event ? t('Skip') : t('Restore')}
-        {day}
-      </SubmitButton>
+      {event ? <RowMenu row={day}>{button}</RowMenu> : button}
     </SingleButtonForm>
   )
 }

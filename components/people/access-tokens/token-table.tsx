@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { RowMenu } from '#components/organize/row-menu.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
@@ -44,17 +45,18 @@ export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
           >
             {usedAt ? <Timestamp at={usedAt} zone={zone} /> : t('Never')}
           </OnPhone>,
-          <SingleButtonForm key="revoke" action={revoke} fields={{ id }} className="grid justify-items-start gap-2">
-            <ConfirmButton
-              variant="quiet"
-              size="small"
-              question={t('Revoke this token?')}
-              text={t('Programs that use “{name}” stop working right away.', { name })}
-              yes={t('Revoke')}
-            >
-              {t('Revoke')}
-              <span className="sr-only">: {name}</span>
-            </ConfirmButton>
+          <SingleButtonForm key="revoke" action={revoke} fields={{ id }} className="grid justify-items-end gap-2">
+            <RowMenu row={name}>
+              <ConfirmButton
+                variant="secondary"
+                question={t('Revoke this token?')}
+                text={t('Programs that use “{name}” stop working right away.', { name })}
+                yes={t('Revoke')}
+              >
+                {t('Revoke')}
+                <span className="sr-only">: {name}</span>
+              </ConfirmButton>
+            </RowMenu>
           </SingleButtonForm>,
         ],
       }))}

@@ -62,7 +62,7 @@ function RemovableAddresses({ emails, withdraw }: { emails: string[]; withdraw: 
             <SubmitButton
               name="email"
               value={email}
-              variant="quiet"
+              variant="secondary"
               size="small"
               className="shrink-0"
               aria-label={t('Remove {name}', { name: email })}

@@ -3,7 +3,7 @@ import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { expectSeatSaved, saveSeatButton } from '#tests/support/browser/guest'
 import { seriesInput } from '#tests/support/community/series'
-import { type ApiEvent, readEvent, signInAs, unfold } from '#tests/support/sites/site'
+import { type ApiEvent, openRowMenu, readEvent, signInAs, unfold } from '#tests/support/sites/site'
 
 for (const scripts of [true, false]) {
   test.describe(scripts ? 'with JavaScript' : 'without JavaScript', () => {
@@ -37,6 +37,7 @@ for (const scripts of [true, false]) {
 
       const dates = page.getByRole('table', { name: 'Upcoming dates' })
       await expect(dates.getByRole('link', { name: title.replace('#1', '#3') })).toBeVisible()
+      await openRowMenu(dates.getByRole('row', { name: 'February 14, 2098' }))
       await dates.getByRole('button', { name: 'Skip Friday, February 14, 2098' }).click()
       await expect(page.getByText('There’s no event on that date.')).toBeVisible()
       await dates.getByRole('button', { name: 'Restore Friday, February 14, 2098' }).click()

@@ -3,7 +3,7 @@ import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { awaitSeatMail } from '#tests/support/browser/guest'
 import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
-import { awaitMail, freshAddress, linkTo, signInAs, unfold } from '#tests/support/sites/site'
+import { awaitMail, freshAddress, linkTo, openRowMenu, signInAs, unfold } from '#tests/support/sites/site'
 
 test('an organizer says how to get in, adds a guest, and removes them with a reason', async ({ page, request }) => {
   await signInAs(page, 'organizer')
@@ -48,6 +48,7 @@ test('an organizer says how to get in, adds a guest, and removes them with a rea
 
   await page.getByLabel('Search by name or email address').fill('gus')
   await page.getByRole('button', { name: 'Find' }).click()
+  await openRowMenu(page.getByRole('row').filter({ hasText: email }))
   await page.getByRole('row').filter({ hasText: email }).getByRole('link', { name: 'Remove' }).click()
   await page.getByLabel('Reason').fill('The room got smaller.')
   await page.getByRole('button', { name: 'Remove guest' }).click()

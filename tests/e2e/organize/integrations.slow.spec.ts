@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
-import { signInAs } from '#tests/support/sites/site'
+import { openRowMenu, signInAs } from '#tests/support/sites/site'
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false })
@@ -24,6 +24,7 @@ test.describe('without JavaScript', () => {
     await expect(page.getByLabel('New access token')).toHaveCount(0)
     const row = page.getByRole('row', { name })
     await expect(row).not.toContainText('Never')
+    await openRowMenu(row)
     await row.getByRole('button', { name: 'Revoke' }).click()
     await row.getByRole('alertdialog').getByRole('button', { name: 'Revoke' }).click()
     await expect(page.getByText('Programs can’t use that token anymore.')).toBeVisible()
@@ -67,6 +68,7 @@ test('an organizer revokes two tokens in a row, and the list follows', async ({ 
   await page.goto('/organize/integrations')
   for (const name of names) {
     const row = page.getByRole('row', { name })
+    await openRowMenu(row)
     await row.getByRole('button', { name: 'Revoke' }).click()
     await page.getByRole('alertdialog').getByRole('button', { name: 'Revoke' }).click()
     await expect(row).toHaveCount(0)

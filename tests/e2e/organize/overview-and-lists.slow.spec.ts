@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { aMeeting } from '#tests/support/database/dump'
-import { signInAs, unfold } from '#tests/support/sites/site'
+import { openRowMenu, signInAs, unfold } from '#tests/support/sites/site'
 
 test.use({ javaScriptEnabled: false })
 
@@ -14,10 +14,7 @@ test('Organize leads with the next event, and its navigation works without JavaS
   // Other tests decide which event is next, and only “going” shows even at zero.
   await expect(lead.getByRole('term')).toContainText(['going'])
   await expect(lead.locator('dl > div').filter({ hasNotText: 'going' }).getByText('0', { exact: true })).toHaveCount(0)
-  // Seven is the most that an event without separate seats has.
-  await lead.locator('dl').evaluate((list) => {
-    while (list.firstChild && list.children.length < 7) list.append(list.firstChild.cloneNode(true))
-  })
+  expect(await lead.getByRole('term').count()).toBeLessThanOrEqual(3)
   const tops = await lead
     .getByRole('term')
     .evaluateAll((terms) => terms.map((term) => term.getBoundingClientRect().top))
@@ -29,11 +26,20 @@ test('Organize leads with the next event, and its navigation works without JavaS
   const [side, card] = [await nav.boundingBox(), await lead.boundingBox()]
   expect(Number(side?.x) + Number(side?.width)).toBeLessThan(Number(card?.x))
 
+  // The logo is where other pages have it, and the page lines up with it at their width.
+  const logo = page.getByRole('banner').getByRole('link').first()
+  const logoInOrganize = await logo.boundingBox()
+  expect([card?.x, card?.width]).toEqual([logoInOrganize?.x, 1056])
+  await page.goto('/events')
+  expect(await logo.boundingBox()).toEqual(logoInOrganize)
+  await page.goBack()
+
   await page.setViewportSize({ width: 390, height: 844 })
   await lead.getByRole('heading').getByRole('link').click()
   await nav.getByRole('link', { name: 'Guests' }).click()
   await expect(nav.getByRole('link', { name: 'Guests' })).toHaveAttribute('aria-current', 'page')
   expect((await nav.boundingBox())?.height).toBeLessThan(100)
+  await nav.getByRole('link', { name: 'Events' }).click()
   await nav.getByRole('link', { name: 'People' }).click()
   await page.setViewportSize({ width: 1440, height: 900 })
   await expect(page.getByRole('table').locator('.avatar').first()).toBeVisible()
@@ -62,9 +68,12 @@ test('on a phone, a guest is a name and one line, and the lists sort and filter 
   await expect(first).toContainText('Zoe')
   expect((await first.boundingBox())?.height).toBeLessThan(70)
   await expect(first.getByRole('cell')).toHaveCount(await page.getByRole('columnheader').count())
+  await expect(first.getByRole('link', { name: 'Remove Zoe' })).toBeHidden()
+  await openRowMenu(first)
   await expect(first.getByRole('link', { name: 'Remove Zoe' })).toBeVisible()
 
   await page.locator('summary', { hasText: 'By status' }).click()
+  await expect(first.getByRole('link', { name: 'Remove Zoe' })).toBeHidden()
   await page.getByRole('link', { name: 'By name' }).click()
   await expect(first).toContainText('Ana')
 

@@ -1,4 +1,4 @@
-import { type APIRequestContext, expect, type Page } from '@playwright/test'
+import { type APIRequestContext, expect, type Locator, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { isMonthly } from '#tests/support/community/meeting'
 
@@ -125,4 +125,9 @@ export function unfold(page: Page, title: string): Promise<void> {
     .locator('summary', { hasText: new RegExp(`^${title}`) })
     .first()
     .click()
+}
+
+/** Opens the menu ⋯ of a row in Organize. */
+export function openRowMenu(row: Locator): Promise<void> {
+  return row.locator('summary', { hasText: /^More for / }).click()
 }

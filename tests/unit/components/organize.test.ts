@@ -2,7 +2,7 @@ import { type ComponentProps, createElement, type ReactElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { GuestFilter } from '#components/events/guests/guest-filter.tsx'
-import { EventStatistics } from '#components/events/overview/event-statistics.tsx'
+import { EventStatistics, figuresOf, furtherFigureRows } from '#components/events/overview/event-statistics.tsx'
 import { EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
@@ -21,7 +21,7 @@ it('names the guests and counts whom they bring, without repeating how many are 
   const shown = (people: number) => {
     const parties = [{ state: 'going', rsvps: 3, people }]
     const event = { id: 'e', slug: 'chat', mode: 'in-person', place: 'Library', moderators: [], parties }
-    const props = { past: false, edits: false, url: '', names: ['Ana'], unconfirmed: 0 }
+    const props = { past: false, edits: false, url: '', figures: [], names: ['Ana'], unconfirmed: 0 }
     return words(createElement(EventSummary, { ...props, event: event as unknown as ManagedEvent }))
   }
   expect(shown(5)).toMatch(/Ana.*, and 2 more They bring 2 people/s)
@@ -30,10 +30,12 @@ it('names the guests and counts whom they bring, without repeating how many are 
 
 it('shows an event’s numbers before and after it', () => {
   const event = { going: 12, capacity: 20, waiting: 0, pools: null, came: null }
-  const shown = (change: Partial<ComponentProps<typeof EventStatistics>>) =>
-    words(createElement(EventStatistics, { event, past: true, invitees: null, topics: 6, ratings: null, ...change }))
+  const shown = (change: Partial<Parameters<typeof figuresOf>[0]>) => {
+    const figures = figuresOf({ event, past: true, invitees: null, topics: 6, ratings: null, ...change })
+    return words(createElement(EventStatistics, { figures }))
+  }
   expect(shown({ past: false, invitees: { invited: 300, declined: 8, unanswered: 280 } })).toBe(
-    'invited 300 going 12 of 20 can’t make it 8 no answer 280 topics 6',
+    'going 12 of 20 topics 6 no answer 280',
   )
   expect(shown({ past: false, topics: 0, leftOver: 2 })).toBe('going 12 of 20 topics left over 2')
   expect(shown({ past: false, topics: 0, leftOver: 1 })).toBe('going 12 of 20 topic left over 1')
@@ -109,11 +111,12 @@ it('has one navigation, with the pages of the open section, and gives moderators
   expect(words(createElement(OrganizeNav, { active: 'mail' }))).toContain(
     'Settings Site Email Integrations Import and export Audit log',
   )
-  const ofEvent = (edits: boolean) => words(createElement(EventNav, { id: 'e', active: 'guests', edits }))
+  const ofEvent = (edits: boolean) =>
+    words(createElement(EventNav, { event: { id: 'e', slug: 'chat' }, active: 'guests', edits }))
   expect(ofEvent(true)).toBe(
-    'Home Events Overview Guests Check-in Roles Emails Notes Edit People Library Settings Help',
+    'Home Events Overview Guests Check-in Roles Emails Notes Edit Board People Library Settings Help',
   )
-  expect(ofEvent(false)).toBe('Overview Guests Check-in Roles Notes Help')
+  expect(ofEvent(false)).toBe('Overview Guests Check-in Roles Notes Board Help')
 })
 
 it('names the lists of dead and broken links only while they are open or not empty', () => {
@@ -129,9 +132,8 @@ it('names the lists of dead and broken links only while they are open or not emp
 it('counts the waitlist only if someone waits', () => {
   function hasWaitlist(change: object): boolean {
     const event = { going: 3, capacity: null, waiting: 0, pools: null, came: null, ...change }
-    return words(
-      createElement(EventStatistics, { event, past: false, invitees: null, topics: 0, ratings: null }),
-    ).includes('waitlist')
+    const figures = figuresOf({ event, past: false, invitees: null, topics: 0, ratings: null })
+    return words(createElement(EventStatistics, { figures })).includes('waitlist')
   }
   const pools = {
     'in-person': { going: 0, capacity: null, waiting: 0 },
@@ -139,6 +141,23 @@ it('counts the waitlist only if someone waits', () => {
   }
 
   expect([{}, { capacity: 5 }, { waiting: 1 }, { pools }].map(hasWaitlist)).toEqual([false, false, true, false])
+})
+
+it('shows three figures on the card, and the others among the details', () => {
+  function shown(past: boolean, waiting: number): string[] {
+    const event = { going: 13, capacity: 30, waiting, pools: null, came: 11 }
+    const invitees = { invited: 32, declined: 2, unanswered: 23 }
+    const figures = figuresOf({ event, past, invitees, topics: 6, leftOver: past ? 0 : 1, ratings: null })
+    const further = furtherFigureRows(figures).map(({ value }) => words(createElement('div', null, value)))
+    return [words(createElement(EventStatistics, { figures })), ...further]
+  }
+
+  expect(shown(false, 0)).toEqual([
+    'going 13 of 30 topics 6 no answer 23',
+    '2 can’t make it 32 invited 1 topic left over',
+  ])
+  expect(shown(false, 4)[0]).toBe('going 13 of 30 waitlist 4 topics 6')
+  expect(shown(true, 0)).toEqual(['had a seat 13 came 11 rating none yet', '32 invited'])
 })
 
 it('folds the attendance table while nothing was counted', () => {

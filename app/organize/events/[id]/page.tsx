@@ -2,6 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { DirectionsNotice } from '#app/organize/directions-notice.tsx'
+import { loadEventFigures } from '#app/organize/event-figures'
 import { EventOverviewCard } from '#app/organize/event-overview-card.tsx'
 import { CancelOrDeleteEvent, EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
@@ -12,7 +13,7 @@ import { getRehearsedEvents } from '#domains/board/queries-rehearsals'
 import { eventUrl } from '#domains/events/calendar/queries'
 import { previewDeleteOrUnpublish, previewEditOrStatusChange } from '#domains/events/changes/queries'
 import { getLatestGuests } from '#domains/events/guests/queries'
-import { getEventWithGuestCounts } from '#domains/events/pages/queries'
+import { getEvent, getEventWithGuestCounts } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
 import { getOffersForEvent } from '#domains/people/offers/queries'
 import { paths } from '#lib/paths'
@@ -38,16 +39,25 @@ export default async function OrganizeEventPage({
 
   const { done, directions } = await searchParams
   const success = done === 'published' && past ? 'published-past' : done
+  const view = await getEvent(actor, event.slug)
+  const figures = view ? await loadEventFigures(actor, event, view) : []
+  const title = (
+    <h1 className="heading-tight text-lead leading-tight wrap-anywhere sm:text-title">
+      <bdi>{event.title}</bdi>
+    </h1>
+  )
 
   return (
     <OrganizeEventLayout event={event} activePage="overview" edits={edits} now={now} done={success}>
+      {view ? (
+        <EventOverviewCard event={event} view={view} figures={figures}>
+          {title}
+        </EventOverviewCard>
+      ) : (
+        title
+      )}
       <RehearsalNotices events={await getRehearsedEvents(id)} />
       <DirectionsNotice directions={directions} place={event.place} savedId={id} />
-      <EventOverviewCard event={event}>
-        <h1 className="heading-tight text-lead leading-tight wrap-anywhere sm:text-title">
-          <bdi>{event.title}</bdi>
-        </h1>
-      </EventOverviewCard>
       {edits ? (
         <EventStatusNotice
           event={event}
@@ -61,6 +71,7 @@ export default async function OrganizeEventPage({
         past={past}
         edits={edits}
         url={eventUrl(event)}
+        figures={figures}
         {...(await getLatestGuests(actor, id))}
       />
       <OffersPlannedForEvent offers={await getOffersForEvent(actor, id)} />

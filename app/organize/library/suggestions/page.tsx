@@ -8,7 +8,6 @@ import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { FolderButtons, SuggestionFolders } from '#components/resources/suggestion-folders.tsx'
 import { SuggestedLinksFromNotes, SuggestionList } from '#components/resources/suggestion-lists.tsx'
-import { BackLink } from '#components/ui/back-link.tsx'
 import { getNewUrlsFromBoards } from '#domains/board/queries-urls-in-notes'
 import { getLinksOfNotes } from '#domains/notes/links-for-library'
 import { folderDecision } from '#domains/resources/library/schema'
@@ -35,7 +34,6 @@ export default async function SuggestionsPage({
       <Page className="group/organize">
         <OrganizeNav active="suggestions" />
         <SuccessNotice done={query.done} />
-        <BackLink to={[[t('Suggestions'), paths.organizeSuggestions()]]} />
         <PageHeader title={folder.name} />
         <div className="grid gap-6">
           <FolderButtons folder={folder.name} count={folder.count} decide={decideFolder} />

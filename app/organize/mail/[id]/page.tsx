@@ -7,8 +7,8 @@ import { DeliveryStatusNotice } from '#components/mail/delivery-status.tsx'
 import { DeliveryStatusPoller } from '#components/mail/delivery-status-poller.tsx'
 import { SenderDnsRecords } from '#components/mail/sender-dns-records.tsx'
 import { mailKindLabel } from '#components/organize/mail-kind-labels.ts'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { TextLink } from '#components/ui/text-link.tsx'
 import { getDeliveryStatus, getMailSenderSetup } from '#domains/mail/queries'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
@@ -39,7 +39,9 @@ export default async function DeliveryStatusPage({ params }: PageProps<'/organiz
         </Section>
       ) : null}
       <p className="mt-10">
-        <TextLink href={paths.organizeMail()}>{t('Back to all emails')}</TextLink>
+        <ButtonLink href={paths.organizeMail()} variant="secondary" size="small">
+          {t('Back to all emails')}
+        </ButtonLink>
       </p>
     </Page>
   )

@@ -6,7 +6,7 @@ import { MessageEditor } from '#components/events/messages/message-editor.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { getMessage } from '#domains/events/messages/queries'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { currentSite } from '#domains/site/cached-settings'
@@ -35,7 +35,11 @@ export default async function SubscriberMessagePage({
       <SuccessNotice done={done} />
       <PageHeader
         title={t('Message to subscribers')}
-        actions={<TextLink href={paths.organizeMessages(null)}>{t('All messages')}</TextLink>}
+        actions={
+          <ButtonLink href={paths.organizeMessages(null)} variant="secondary" size="small">
+            {t('All messages')}
+          </ButtonLink>
+        }
       />
       <MessageEditor
         key={String(at)}

@@ -133,7 +133,7 @@ export default async function OrganizeOfferPage({
           {({ id: noteId }) => (
             <SingleButtonForm action={deleteNote} fields={{ id, noteId }}>
               <ConfirmButton
-                variant="quiet"
+                variant="secondary"
                 size="small"
                 question={t('Delete this note?')}
                 text={t('It’s gone for all organizers.')}

@@ -15,7 +15,6 @@ import { CorrectNameForm } from '#components/people/correct-name-form.tsx'
 import { HandoverForm } from '#components/people/handover-form.tsx'
 import { SubscriptionDetails } from '#components/people/subscriptions/subscription-details.tsx'
 import { UpcomingRsvps } from '#components/people/upcoming-rsvps.tsx'
-import { BackLink } from '#components/ui/back-link.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { mailtoLink } from '#components/ui/mailto.ts'
@@ -81,10 +80,7 @@ export default async function PersonPage({
     <Page width="organize" className="group/organize">
       <OrganizeNav active="people" />
       <SuccessNotice done={done} />
-      <PageHeader
-        kicker={<BackLink to={[[t('All people'), paths.organizePeople()]]} />}
-        title={name || t('No name yet')}
-      />
+      <PageHeader title={name || t('No name yet')} />
       <LabeledDetailsList
         items={[
           {

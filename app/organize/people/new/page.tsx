@@ -4,7 +4,6 @@ import { forbiddenPage, requireMember } from '#app/guard'
 import { AddPersonForm } from '#components/import/add-person-form.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { BackLink } from '#components/ui/back-link.tsx'
 import { currentSite } from '#domains/site/cached-settings'
 import { isOrganizer } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
@@ -20,11 +19,7 @@ export default async function AddPersonPage(): Promise<ReactNode> {
   return (
     <Page width="organize">
       <OrganizeNav active="people" />
-      <PageHeader
-        kicker={<BackLink to={[[t('All people'), paths.organizePeople()]]} />}
-        title={t('Add someone')}
-        lead={t('They’ll get invitations to your events.')}
-      />
+      <PageHeader title={t('Add someone')} lead={t('They’ll get invitations to your events.')} />
       <AddPersonForm action={add} who={actor.id} message={defaultMessage(actor.name, site.name)} />
     </Page>
   )

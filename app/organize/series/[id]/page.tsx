@@ -63,7 +63,6 @@ export default async function SeriesPage({
     <Page className="group/organize">
       <OrganizeNav active="events" />
       <SuccessNotice done={done} />
-      <DirectionsNotice directions={directions} place={series.place} savedId={id} />
       <PageHeader
         kicker={t('Series')}
         title={seriesName(series.title)}
@@ -73,6 +72,7 @@ export default async function SeriesPage({
           </>
         }
       />
+      <DirectionsNotice directions={directions} place={series.place} savedId={id} />
       {activity === 'quiet' ? (
         <StillMeetingNotice series={{ id, name: seriesName(series.title), ifBreak }} answer={answerQuestion} />
       ) : null}
@@ -132,7 +132,7 @@ export default async function SeriesPage({
       {series.hasRsvps ? null : (
         <SingleButtonForm action={remove} fields={{ id }} className="mt-12 grid justify-items-start gap-3">
           <ConfirmButton
-            variant="quiet"
+            variant="secondary"
             question={t('Delete this series?')}
             text={t(
               'Its upcoming events are deleted too, except those with their own text, topics, roles, or emails. You can’t undo this.',

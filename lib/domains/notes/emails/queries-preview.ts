@@ -13,12 +13,12 @@ import { thankYouPreviewMail } from './mail-thanks.ts'
 export async function getThankYouPreview(
   actor: Actor,
   eventId: string,
-): Promise<Result<{ title: string; mail: RenderedMail | null }>> {
+): Promise<Result<{ title: string; slug: string; mail: RenderedMail | null }>> {
   if (!mayPublishNotes(actor)) return organizersOnly(t('Only organizers can see emails.'))
 
   const event = isId(eventId) ? await db().event.findUnique({ where: { id: eventId } }) : null
   if (!event) return noSuchEvent()
 
   const notes = (await readEventWithNotes(db(), { id: eventId }))?.notes
-  return ok({ title: event.title, mail: notes ? await thankYouPreviewMail(event, notes) : null })
+  return ok({ title: event.title, slug: event.slug, mail: notes ? await thankYouPreviewMail(event, notes) : null })
 }

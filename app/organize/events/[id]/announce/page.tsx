@@ -5,12 +5,13 @@ import { AnnouncementStatus } from '#app/organize/events/[id]/announcement-statu
 import { saveLimit } from '#app/organize/mail-limit-actions'
 import { AcceptTopicsCard } from '#components/events/messages/accept-topics-card.tsx'
 import { InviteSubscribersCard } from '#components/events/messages/invite-subscribers-card.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
+import { EventNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { EmailsPerDayForm } from '#components/mail/emails-per-day-form.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { SendingForecastNotice } from '#components/mail/sending-forecast-notice.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
@@ -49,14 +50,21 @@ export default async function AnnouncePage({
 
   return (
     <Page width="organize" className="group/organize">
-      <OrganizeNav active="events" />
+      <EventNav event={event} active="messages" edits />
       <SuccessNotice done={(await searchParams).done} />
-      <PageHeader kicker={t('Tell subscribers')} title={event.title} />
+      <PageHeader
+        kicker={t('Tell subscribers')}
+        title={event.title}
+        actions={
+          <ButtonLink href={paths.organizeEvent(id)} variant="secondary" size="small">
+            {t('Back to the event')}
+          </ButtonLink>
+        }
+      />
       {/* Send stays in sight within this element. */}
       <div>
         <p className="mb-6">
-          <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
-          <TextLink href={paths.organizeEvent(id)}>{t('Back to the event')}</TextLink>
+          <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />
         </p>
         <div className="mb-6 max-w-[46rem] empty:hidden">
           <SendingForecastNotice forecast={forecast} />

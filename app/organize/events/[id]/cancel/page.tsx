@@ -3,10 +3,10 @@ import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { CancelForm } from '#components/events/edit/cancel-form.tsx'
 import { EventStatusLine } from '#components/events/overview/event-status-line.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
+import { EventNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
 import { previewEditOrStatusChange } from '#domains/events/changes/queries'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
@@ -29,11 +29,13 @@ export default async function CancelPage({ params }: PageProps<'/organize/events
     event.status === 'cancelled' ? t('This event is already canceled.') : possible.ok ? null : possible.failure.message
   return (
     <Page width="organize">
-      <OrganizeNav active="events" />
+      <EventNav event={event} active="overview" edits />
       <PageHeader kicker={t('Cancel event')} title={event.title} lead={<EventStatusLine event={event} now={now} />} />
       {refusal || !possible.ok ? (
         <Notice tone="warning" title={refusal}>
-          <TextLink href={paths.organizeEvent(id)}>{t('Back to the event')}</TextLink>
+          <ButtonLink href={paths.organizeEvent(id)} variant="secondary" size="small">
+            {t('Back to the event')}
+          </ButtonLink>
         </Notice>
       ) : (
         <CancelForm who={actor.id} action={cancel} eventId={id} confirmation={possible.value} />

@@ -10,6 +10,7 @@ import { ShortPost } from '#components/events/messages/short-post.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { mailKindLabel } from '#components/organize/mail-kind-labels.ts'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getOutdatedMails } from '#domains/events/changes/queries'
 import { getAnnouncementState } from '#domains/events/invitations/queries'
@@ -52,14 +53,16 @@ export default async function MessagesPage({
       {announcement ? (
         <Section title={t('Invitation')}>
           <p>
-            <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
-            <TextLink href={paths.organizeAnnounce(id)}>
+            <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />
+          </p>
+          <div className="mt-3 flex flex-wrap gap-3">
+            <ButtonLink href={paths.organizeAnnounce(id)} variant="secondary" size="small">
               {announcement.state === 'sent' && announcement.late > 0
                 ? inviteMoreLabel(announcement.late)
                 : t('Review the email')}
-            </TextLink>
-          </p>
-          <TopicLinks eventId={id} />
+            </ButtonLink>
+            <TopicLinks eventId={id} />
+          </div>
         </Section>
       ) : null}
       <Section title={t('Messages')}>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { acceptTopicsLabel, sendTopicsLabel } from '#components/events/messages/announcement-texts.ts'
-import { TextLink } from '#components/ui/text-link.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { getTopicsToAccept } from '#domains/events/invitations/queries'
 import { getTopicsMessageOffer } from '#domains/events/messages/topics-message'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
@@ -16,13 +16,17 @@ export async function TopicLinks({ eventId }: { eventId: string }): Promise<Reac
   ])
 
   return (
-    <div className="mt-3 grid justify-items-start gap-3 empty:hidden">
+    <>
       {offer.ok ? (
-        <TextLink href={paths.organizeSendTopics(eventId)}>{sendTopicsLabel(offer.value.recipients)}</TextLink>
+        <ButtonLink href={paths.organizeSendTopics(eventId)} variant="secondary" size="small">
+          {sendTopicsLabel(offer.value.recipients)}
+        </ButtonLink>
       ) : null}
       {topics ? (
-        <TextLink href={paths.organizeAnnounce(eventId)}>{acceptTopicsLabel(topics.newTitles.length)}</TextLink>
+        <ButtonLink href={paths.organizeAnnounce(eventId)} variant="secondary" size="small">
+          {acceptTopicsLabel(topics.newTitles.length)}
+        </ButtonLink>
       ) : null}
-    </div>
+    </>
   )
 }

@@ -74,7 +74,7 @@ export default async function EditNotesPage({
   const isBeforeMeeting = notes !== null && new Date() < meetingOpensAt(event)
   return (
     <Page>
-      {managesEvent ? <EventNav id={id} active="notes" edits={mayEditEvents(actor)} /> : null}
+      {managesEvent ? <EventNav event={event} active="notes" edits={mayEditEvents(actor)} /> : null}
       {confirmation ? <FlashMessage key={String(at)} title={confirmation} className="mb-8" /> : null}
       <PageHeader
         kicker={`${t('Notes')} · ${formatDay(new Date(event.startsAt), event.timeZone)}`}

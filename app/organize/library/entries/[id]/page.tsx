@@ -63,7 +63,6 @@ export default async function EditEntryPage({
       <OrganizeNav active="library" />
       <SuccessNotice done={done} />
       <PageHeader
-        kicker={t('Library')}
         title={title}
         lead={
           <Badge tone={status === 'published' ? 'yes' : 'quiet'}>

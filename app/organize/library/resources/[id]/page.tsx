@@ -45,7 +45,6 @@ export default async function EditResourcePage({
       <OrganizeNav active="library" />
       <SuccessNotice done={asked.done} />
       <PageHeader
-        kicker={t('Library')}
         title={resource.value.title}
         actions={
           <ButtonLink href={paths.resource(resource.value.slug)} variant="secondary">

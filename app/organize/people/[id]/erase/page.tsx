@@ -4,8 +4,8 @@ import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ErasePersonForm } from '#components/organize/erase-person-form.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
 import type { ManagedPerson } from '#domains/people/manage/view'
 import { getPersonDetails } from '#domains/people/queries'
 import { paths } from '#lib/paths'
@@ -30,7 +30,9 @@ export default async function ErasePage({ params }: PageProps<'/organize/people/
       />
       <EraseFormOrFirstStep person={person.value} isSelf={actor.id === id} />
       <p className="mt-10">
-        <TextLink href={paths.organizePerson(id)}>{t('Back to this person')}</TextLink>
+        <ButtonLink href={paths.organizePerson(id)} variant="secondary" size="small">
+          {t('Back to this person')}
+        </ButtonLink>
       </p>
     </Page>
   )
@@ -40,14 +42,18 @@ function EraseFormOrFirstStep({ person, isSelf }: { person: ManagedPerson; isSel
   if (isSelf)
     return (
       <Notice tone="warning" title={t('That’s you.')}>
-        <TextLink href={paths.forgetMe()}>{t('Delete your account in Settings')}</TextLink>
+        <ButtonLink href={paths.forgetMe()} variant="secondary" size="small">
+          {t('Delete your account in Settings')}
+        </ButtonLink>
       </Notice>
     )
 
   if (person.role === 'organizer')
     return (
       <Notice tone="warning" title={t('They’re an organizer. Make them a member first.')}>
-        <TextLink href={paths.organizeHandoverBeforeDeletion(person.id)}>{t('Make member')}</TextLink>
+        <ButtonLink href={paths.organizeHandoverBeforeDeletion(person.id)} variant="secondary" size="small">
+          {t('Make member')}
+        </ButtonLink>
       </Notice>
     )
 

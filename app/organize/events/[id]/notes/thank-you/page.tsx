@@ -20,10 +20,10 @@ export default async function ThankYouPreviewPage({
   const preview = await getThankYouPreview(actor, id)
   if (!preview.ok) return refusedPage(preview.failure)
 
-  const { title, mail } = preview.value
+  const { title, slug, mail } = preview.value
   return (
     <Page>
-      <EventNav id={id} active="notes" edits />
+      <EventNav event={{ id, slug }} active="notes" edits />
       <PageHeader
         kicker={t('Thank-you')}
         title={title}
