@@ -75,6 +75,8 @@ export type PlannedEvent = Planned<'event'> &
      * same day even if the titles differ.
      */
     fromCalendar?: boolean
+    /** The start as its calendar writes it, if that is in another zone than `timeZone`. */
+    convertedFrom?: { zone: string; time: string; repeats: boolean }
     /** The event is a row of a list or table, which may only point to a fuller text about that day. */
     fromRow?: true
     /** The title was generated from the date alone, such as "Meetup on March 2, 2024". */

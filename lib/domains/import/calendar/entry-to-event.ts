@@ -66,7 +66,10 @@ export function makeEventBuilder(
       t('“{title}” lasts several days. It goes on its first day, and its text names the last.', { title }),
     )
 
+  const repeats = event.hasProperty('rrule')
+
   return (start, key) => {
+    const fileZone = zones.convertedZoneOf(start)
     const timeZone = zones.displayZoneOf(start)
     const instant = zones.instantOf(start, line)
     const zone = start.time === null ? 'UTC' : timeZone
@@ -79,6 +82,7 @@ export function makeEventBuilder(
         startTime: from.time,
         endTime: isLong ? '23:59' : length > 0 ? to.time : undefined,
       }),
+      ...(fileZone && start.time && { convertedFrom: { zone: fileZone, time: start.time, repeats } }),
       date: from.date,
       links: page ? [{ label: t('Event page'), url: page }] : [],
     }

@@ -93,7 +93,15 @@ export async function readRecurringEntry(
 
 function seriesOf(upcoming: readonly Occurrence[], key: string, until: string | null): PlannedSeries | null {
   if (!upcoming[0]) return null
-  const { links: _links, date: from, startTime, endTime, status, ...same } = upcoming[0].planned
+  const {
+    links: _links,
+    convertedFrom: _written,
+    date: from,
+    startTime,
+    endTime,
+    status,
+    ...same
+  } = upcoming[0].planned
   const keepsTime = upcoming.every(({ planned }) => planned.startTime === startTime)
   const days = upcoming.map(({ planned }) => planned.date)
   const pattern = keepsTime && !status ? findSeriesPattern(days, until) : null

@@ -19,6 +19,8 @@ export function calendarTimesOf(event: ical.Component, name: string): CalendarTi
   )
 }
 
+const utcName = /^(?:Etc\/)?(?:UTC|GMT)$/
+
 /** Resolves the time zones of one calendar file. */
 export class CalendarZones {
   readonly #reading: ReaderContext
@@ -56,11 +58,17 @@ export class CalendarZones {
     return this.#nameOf(zone) ?? this.#own ?? this.#reading.timeZone
   }
 
+  /** The zone from which this moment is converted to `displayZoneOf`; null if it is shown as written. */
+  convertedZoneOf({ zone }: CalendarTime): string | null {
+    if (utcName.test(zone)) return 'UTC'
+    return this.#defined.has(zone) && !this.#nameOf(zone) ? zone : null
+  }
+
   /** Converts a calendar time to milliseconds since 1970. */
   instantOf(moment: CalendarTime, line: number): number {
     const { date, time, zone } = moment
     const wall = `${date}T${time ?? '00:00'}:00`
-    if (time === null || /^(?:Etc\/)?(?:UTC|GMT)$/.test(zone)) return Date.parse(`${wall}Z`)
+    if (time === null || utcName.test(zone)) return Date.parse(`${wall}Z`)
     const defined = this.#nameOf(zone) ? undefined : this.#defined.get(zone)
     if (defined) return Date.parse(`${wall}Z`) - 1000 * defined.utcOffset(ical.Time.fromDateTimeString(wall))
     if (!this.#nameOf(zone) && (zone || !this.#own)) this.#reading.ask('timeZone', line, `${time} ${zone}`.trim())

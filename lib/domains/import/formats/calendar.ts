@@ -1,4 +1,5 @@
 import ical from 'ical.js'
+import { warnOfDifferingClocks } from '#domains/import/calendar/differing-clocks'
 import {
   type CalendarEntry,
   isPrivateEntry,
@@ -44,6 +45,7 @@ export async function readCalendar(text: string, reading: ReaderContext): Promis
       reading.warn(all[0]?.line ?? null, t('This event has a time or a rule that we can’t read, so we left it out.'))
     }
   }
+  warnOfDifferingClocks(items, reading)
   return items
 }
 
