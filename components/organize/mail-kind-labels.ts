@@ -49,6 +49,7 @@ const mailKindLabels = perLanguage(
     'offer-arrived': t('New offer'),
     'moderator-chosen': t('New moderator'),
     'moderator-released': t('Former moderator'),
+    'moderator-deleted': t('Moderator’s account deleted'),
     'event-role-assigned': t('Role at an event'),
     'event-role-removed': t('Role at an event taken back'),
     'event-roles-changed': t('Role claimed or given back'),

@@ -20,6 +20,7 @@ import { sendDueInvitationsAndReminders } from '#domains/events/reminders/comman
 import { reminderMails } from '#domains/events/reminders/mail'
 import { organizerMails } from '#domains/events/reminders/mail-organizers'
 import { roleHolderMails } from '#domains/events/reminders/mail-role-holders'
+import { deletedModeratorMails } from '#domains/events/roles/deleted-moderators'
 import { eventRoleMails } from '#domains/events/roles/mail'
 import { endRegularsWhoLeft } from '#domains/events/rsvp/commands-end-regular'
 import { resendInvitationsToNewEmail } from '#domains/events/rsvp/commands-resend-invitations'
@@ -83,6 +84,7 @@ export const mailTemplates: MailTemplates = {
   ...roleHolderMails,
   ...organizerMails(readTopicTeaser),
   ...eventRoleMails,
+  ...deletedModeratorMails,
   ...messageMails(readTopicTeaser),
   ...approvalMails,
   ...seatConfirmationTemplates(buildCarryOverMailBlocks),

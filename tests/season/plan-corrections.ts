@@ -7,9 +7,12 @@ import { askForNotes, unpublish } from '#tests/season/steps-rehearsal'
 import { meetingEnds, meetingStarts } from '#tests/season/steps-time'
 import { names } from '#tests/season/world'
 
-const [regular, asking, renamed] = names
+const [regular, asking, renamed, leaving] = names
 
-/** Notes are corrected and unpublished within the ten minutes after publishing. Then a guest's details change, and a moderator cancels. */
+/**
+ * Notes are corrected and unpublished within the ten minutes after publishing. Then a guest's details change, a moderator
+ * cancels, and another deletes their account.
+ */
 export const correctionPlans: fc.Arbitrary<Plan> = fc.record({
   settings: fc.constant({ mode: 'online', repeat: 'weekly', questions: 'Do you need captions?' }),
   titles: fc.constant({ series: 'Coffee Chat #1', single: 'Picnic' }),
@@ -37,5 +40,6 @@ export const correctionPlans: fc.Arbitrary<Plan> = fc.record({
     steps.confirmWithNewName(renamed, `${renamed} Lima`),
     steps.cancelAsModerator(asking),
     steps.stopModerating(asking),
+    steps.deleteAccountAsModerator(leaving),
   ),
 })

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { POST as invitationRoute } from '#app/api/invitations/[token]/route'
 import { deleteOwnAccount } from '#domains/privacy/commands'
+import type { Result } from '#lib/result'
 import { join, look } from '#tests/season/boards'
 import { Breach } from '#tests/season/breach'
 import { post } from '#tests/season/browser'
@@ -10,8 +11,8 @@ import { mergeOnOpenBoard } from '#tests/season/signed-in-guests'
 import { userStep } from '#tests/season/step'
 import { fillInForm } from '#tests/season/steps-guests'
 import { withOthersLink } from '#tests/season/steps-links'
-import { isGuest, signIn } from '#tests/season/users'
-import { guestNames, isQuiet, names } from '#tests/season/world'
+import { isGuest, signIn, type User } from '#tests/season/users'
+import { guestNames, isQuiet, names, type World } from '#tests/season/world'
 import { aMember } from '#tests/support/community/factories'
 
 export const guestSignsIn = userStep(
@@ -63,22 +64,24 @@ export const useForwarded = userStep(
   },
 )
 
+export async function deleteAccountOf(world: World, user: User, words: boolean): Promise<Result<null> | null> {
+  const { account } = user
+  if (!account || account.blocked) return null
+  await signIn(account)
+  const done = await deleteOwnAccount(account, { email: account.email, words })
+  if (!done.ok) return done
+  Object.assign(user, { account: null, deleted: true })
+  world.people = world.people.filter((person) => person !== account)
+  const kinds = ['name', 'address', ...(words ? ['topic', 'note', 'takeaway'] : [])]
+  // Anonymous topics stay, since deleting them would reveal their author.
+  for (const word of world.words)
+    if (word.by === user.name && !word.anonymous && (kinds.includes(word.kind) || word.held)) word.removed = true
+  return done
+}
+
 export const deleteAccount = userStep(
   'PERSON deletes their account',
   names,
   { words: fc.constantFrom(true, true, false) },
-  async ({ world, user }, { words }) => {
-    const { account } = user
-    if (!account || account.blocked) return null
-    await signIn(account)
-    const done = await deleteOwnAccount(account, { email: account.email, words })
-    if (!done.ok) return done
-    Object.assign(user, { account: null, deleted: true })
-    world.people = world.people.filter((person) => person !== account)
-    const kinds = ['name', 'address', ...(words ? ['topic', 'note', 'takeaway'] : [])]
-    // Anonymous topics stay, since deleting them would reveal their author.
-    for (const word of world.words)
-      if (word.by === user.name && !word.anonymous && (kinds.includes(word.kind) || word.held)) word.removed = true
-    return done
-  },
+  ({ world, user }, { words }) => deleteAccountOf(world, user, words),
 )

@@ -9,6 +9,7 @@ import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { Breach } from '#tests/season/breach'
 import { meetingOf } from '#tests/season/meetings'
 import { settle, step } from '#tests/season/step'
+import { deleteAccountOf } from '#tests/season/steps-accounts'
 import { stepAbout, tokenIn } from '#tests/season/steps-empty-seat'
 import { waitUntil } from '#tests/season/steps-time'
 import { organizerName } from '#tests/season/users'
@@ -86,6 +87,18 @@ export const stopModerating = (name: Name) =>
   stepAbout(name, 'PERSON gives the role back on their RSVP page', ({ person }) =>
     actByRsvpLink(person, tokenIn(person, 'rsvp-cancelled', 'rsvp'), { action: 'stop-moderating' }, 'a laptop'),
   )
+
+export const deleteAccountAsModerator = (name: Name) =>
+  step(`${name} moderates every upcoming event, and deletes their account`, {}, async ({ world }) => {
+    const user = world.users.find((one) => one.name === name)
+    if (!user?.account) throw new Error(`${name} is not a member.`)
+
+    for (const { id } of world.events.filter((event) => !isOver(event)))
+      valued(await assignModerator(world.organizer, id, user.account.email))
+    await settle(world)
+
+    return deleteAccountOf(world, user, true)
+  })
 
 export const correctName = (name: Name, typed: string) =>
   stepAbout(name, `An organizer corrects PERSON’s name to ${typed}`, ({ world, person }) =>

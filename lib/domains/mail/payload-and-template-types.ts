@@ -121,6 +121,8 @@ export type MailPayloads = {
   /** `published` is set if the email also reports that the event's draft was published. */
   'moderator-chosen': { eventId: string; published?: true }
   'moderator-released': { eventId: string }
+  /** Tells organizers which events lost a moderator whose account was deleted. It holds nothing about that person. */
+  'moderator-deleted': { eventIds: string[] }
   'event-role-assigned': { eventId: string; role: EventRole }
   'event-role-removed': { eventId: string; role: EventRole }
   /**

@@ -67,6 +67,7 @@ const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'event-announced': ['discarded-after-local-mode'],
   'moderator-chosen': [],
   'moderator-released': [],
+  'moderator-deleted': [],
   'event-role-assigned': [],
   'event-role-removed': [],
   'event-roles-changed': [],

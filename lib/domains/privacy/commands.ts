@@ -2,6 +2,7 @@ import { anonymizePersonOnBoard } from '#domains/board/commands-anonymize'
 import { readBoardIdsOfPerson } from '#domains/board/store/anonymize'
 import { readTopicCopies } from '#domains/board/store/carry-over'
 import { releaseRoles } from '#domains/events/roles/commands-release-and-restore'
+import { notifyOrganizersOfDeletedModerator } from '#domains/events/roles/deleted-moderators'
 import { listEventIdsShowingOffers, removeOfferRows } from '#domains/events/roles/store-with'
 import { deleteLockedRsvp } from '#domains/events/rsvp/commands-delete'
 import { nextCalendarSequence } from '#domains/events/rules'
@@ -110,6 +111,8 @@ async function deletePerson(
     await lockSite(tx)
     const seats = await erasePersonFromEvents(tx, person)
     await releaseRoles(tx, person, { notOverAt: await readDatabaseTime(tx) })
+    const addresses = await store.listEmailAddressesOfPerson(tx, personId, person.email)
+    await notifyOrganizersOfDeletedModerator(tx, { personId, addresses }, by)
     // Also erase the person from boards that they joined while the deletion was running.
     for (const boardId of await readBoardIdsOfPerson(tx, personId))
       await erasePersonFromBoard(tx, boardId, personId, words)

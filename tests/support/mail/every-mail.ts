@@ -263,6 +263,16 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
   'moderator-released': async ({ world }) => [
     { to: emailOf(world.personIds.member), payload: { eventId: world.event.id } },
   ],
+  'moderator-deleted': async ({ site, world }) => {
+    const to = emailOf(world.personIds.organizer)
+    // Later than every other event, so that the list has one order.
+    const times = { startsAt: new Date('2199-01-11T02:00:00Z'), endsAt: new Date('2199-01-11T03:00:00Z') }
+    const other = await meeting(site, { ...hybrid, ...times, date: '2199-01-10', status: 'draft' })
+    return [
+      { to, payload: { eventIds: [other.id] } },
+      { to, payload: { eventIds: [world.event.id, other.id] }, variant: 'several-events' },
+    ]
+  },
   'event-role-assigned': async (scene) => {
     const { to, id } = await guest(scene, scene.world.event)
     const role = 'host'
