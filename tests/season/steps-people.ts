@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { addPerson } from '#domains/import/people/commands-add-person'
+import { importFile } from '#domains/import/run/commands'
 import { setRole } from '#domains/people/commands'
 import { getSite } from '#domains/site/queries'
 import { createSite } from '#domains/site/store'
@@ -21,6 +22,11 @@ export const addSomeone = userStep(
     for (const { name, email, unsubscribed, blocked } of world.people)
       if ((unsubscribed || blocked) && (await add(email)).ok)
         throw new Breach('No organizer undoes an unsubscribe', name)
+
+    const list = 'removed@example.org - asked to be removed\n\nUnsubscribed:\nleft@example.org'
+    const pasted = await importFile(world.organizer, { name: '', bytes: Buffer.from(list) }, { ...texts, ...choices })
+    if (valued(pasted).counts.excluded !== 2) throw new Breach('No one who opted out is imported from a list', list)
+
     return add(`added-${world.time}@example.org`)
   },
 )

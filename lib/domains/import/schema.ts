@@ -32,6 +32,12 @@ export const importOptions = z.object({
   mode: z.enum(seatModes, { error: tLater('Choose in-person or online.') }).optional(),
   columns: z.object({ email: column, name: column, lastName: column, status: column }).optional(),
   meanings: z.array(decision).max(1000).optional(),
+  askAboutWords: z
+    .boolean()
+    .optional()
+    .describe(
+      'If true, unknown words beside a pasted address, or in a heading, make people wait for `meanings`, as in a table. Otherwise only words that may mean no do.',
+    ),
   consent: z.enum(['agreed', 'ask']).optional(),
   source: optional(label(tField('The source'), 100)),
   message: optional(prose(tField('The message'), 1000)),

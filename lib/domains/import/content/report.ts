@@ -41,7 +41,10 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   const file = plan.source.files[0]?.path ?? ''
   const applicable = plan.problems.filter((problem) => !compared.withdrawn?.has(problem))
   const aboutList = (compared.warnings ?? []).map((message): Problem => ({ file, line: null, message }))
-  const all = [...applicable, ...aboutList, ...(compared.problems ?? plan.exported?.remarks ?? [])]
+  const aboutLines = (plan.people?.remarks ?? []).map(
+    ({ line, text }): Problem => ({ file, line, message: t('We didn’t import “{text}”.', { text }) }),
+  )
+  const all = [...applicable, ...aboutList, ...aboutLines, ...(compared.problems ?? plan.exported?.remarks ?? [])]
   const problems = joinEqualRemarks(all)
   const textsOf = createPreviewTextLister()
   const more = problems.length - maxProblems

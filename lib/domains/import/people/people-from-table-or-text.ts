@@ -1,33 +1,40 @@
 import { setImmediate as pause } from 'node:timers/promises'
-import { stripVTControlCharacters } from 'node:util'
-import { type Mailbox, parseEmailAddressList } from '#domains/import/formats/email-addresses'
-import { type PastedPerson, parsePastedLine } from '#domains/import/formats/pasted-line'
 import { maxColumns, type Row, tooManyRowsError, unreadableFileError } from '#domains/import/rules-table-rows'
 import type { ImportOptions } from '#domains/import/schema'
 import { type Columns, columnKinds, maxRows, type StatusColumn } from '#domains/import/view'
-import { personName } from '#domains/people/person/schema'
 import { fail, ok, type Result } from '#lib/result'
-import { emailAddress, prose } from '#lib/text/schemas'
-import { t, tField } from '#lib/translation/t'
-import { compareWaitingTimes, type PersonEntry } from './rules.ts'
+import { t } from '#lib/translation/t'
+import { parsePastedLine } from './pasted-line.ts'
+import { personEntriesOf, shorten } from './person-entries.ts'
+import type { Remark } from './remarks.ts'
+import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-guess-columns.ts'
-import { columnRulesOf, personStatusOfCell, statusColumnRulesOf } from './rules-status-keywords.ts'
+import { headingsByLine, headingsOfTable } from './rules-headings.ts'
+import { joinWrappedLines, type PastedLine } from './rules-pasted-lines.ts'
+import { columnRulesOf, statusColumnRulesOf } from './rules-status-keywords.ts'
 import {
   type ColumnStatuses,
   isHigherPriorityStatus,
   normalizeCellValue,
   readColumnStatuses,
 } from './rules-statuses.ts'
+import { joinWords, maySayNo } from './rules-words.ts'
 import { readSignUpTimes } from './sign-up-times.ts'
+import { type PersonWithWords, readWordsAsColumns } from './words-as-columns.ts'
 
-/** The people in a file, before they are compared with the site. */
-export type PeopleList = { headers: string[]; columns: Columns; statusColumns: StatusColumn[]; entries: PersonEntry[] }
+/** The people in a file, before they are compared with the site. `remarks` quote what is in no entry. */
+export type PeopleList = {
+  headers: string[]
+  columns: Columns
+  statusColumns: StatusColumn[]
+  entries: PersonEntry[]
+  remarks: Remark[]
+}
 
 /** The options for reading a list of people. With `eventId` they are that event's guests, otherwise subscribers. */
-export type ListOptions = Pick<ImportOptions, 'columns' | 'meanings' | 'eventId' | 'dates'>
+export type ListOptions = Pick<ImportOptions, 'columns' | 'meanings' | 'eventId' | 'dates' | 'askAboutWords'>
 
 type RowStatus = Pick<PersonEntry, 'status' | 'note'>
-type ListedPerson = Mailbox & RowStatus & Pick<PersonEntry, 'line' | 'waitsSince'>
 
 const defaultStatus: RowStatus = { status: 'yes', note: '' }
 
@@ -49,16 +56,14 @@ export async function peopleFromTable(
   const guessed = guessColumns(titles, sample, width)
   const columns = { ...guessed }
   for (const kind of columnKinds) columns[kind] = options.columns?.[kind] ?? guessed[kind]
-  const last = Math.max(...Object.values(columns), ...(options.meanings ?? []).map(({ column }) => column))
-  if (last > width)
-    return fail(
-      'invalid',
-      'no-such-column',
-      t('There’s no column {column}. The last one is {last}.', { column: last, last: width }),
-    )
+  const { byLine, headings } = headingsOfTable(all, header, columns.status)
+  const missing = Math.max(...Object.values(columns))
+  if (missing > width) return noSuchColumn(missing, width)
   // Drop repeated header rows, which concatenated files have.
   const emailTitle = titles[columns.email - 1]
-  const rows = below.filter(({ cells }) => !emailTitle || cells[columns.email - 1] !== emailTitle)
+  const rows = below.filter(
+    ({ line, cells }) => byLine.has(line) && (!emailTitle || cells[columns.email - 1] !== emailTitle),
+  )
   const unread = [columns.email, columns.name, columns.lastName, columns.status === 0 ? guessed.status : 0]
   const read = await readStatusColumns(rows.filter(hasAtSign), titles, unread, options)
   if (!read.ok) return read
@@ -67,27 +72,47 @@ export async function peopleFromTable(
   const waiting = withStatus.filter(({ status }) => status === 'waitlist')
   const times = await readSignUpTimes({ titles, rows, waiting }, options.dates, warnings)
 
-  const written = withStatus.values().flatMap(({ line, cells, status, note }) => {
+  const written = withStatus.values().flatMap(({ line, cells, status, note }): PersonWithWords[] => {
     const [address = '', nameCell = '', last = ''] = columnKinds.map((kind) => cells[columns[kind] - 1])
     const first = nameInCell(nameCell)
-    const statusInfo = { line, status, note, waitsSince: times.get(line) }
+    const statusInfo = { line, status, note, waitsSince: times.get(line), heading: byLine.get(line) }
     const name = first.endsWith(` ${last}`) ? first : `${first} ${last}`.trim()
     const isPlain = !/[<:;,]/.test(address) && address.split('@').length <= 2
-    const found = isPlain ? [] : parseEmailAddressList(address)
-    if (found.length === 0) return [{ ...statusInfo, name, address }]
-    return found.map((one) => ({ ...statusInfo, name: name || one.name, address: one.address }))
+    const found = isPlain ? [] : parsePastedLine(address)
+    const words = maySayNo(name) ? name : ''
+    if (found.length === 0) return [{ ...statusInfo, name, address, words }]
+    return found.map((one) => ({
+      ...one,
+      ...statusInfo,
+      name: name || one.name,
+      words: joinWords([words, one.words]),
+      hasReleasedStatus: false,
+    }))
   })
+  const listed = await readListedPeople(written, headings, width, options)
+  if (!listed.ok) return listed
+
+  const statusColumns = [
+    ...read.value.map(({ statuses: _statuses, ...column }) => column),
+    ...listed.value.statusColumns,
+  ]
+  const stray = options.meanings?.find(
+    ({ column }) => column > width && !statusColumns.some((one) => one.column === column),
+  )
+  if (stray) return noSuchColumn(stray.column, width)
+
   const headers = titles.map((title, at) => shorten(header ? title : (sample[0]?.cells[at] ?? '')))
-  const statusColumns = read.value.map(({ statuses: _statuses, ...column }) => column)
-  const entries = await personEntriesOf(written, options)
-  return entries.ok ? ok({ headers, columns, statusColumns, entries: entries.value }) : entries
+  return ok({ ...listed.value, headers, columns, statusColumns })
 }
+
+const noSuchColumn = (column: number, last: number) =>
+  fail('invalid', 'no-such-column', t('There’s no column {column}. The last one is {last}.', { column, last }))
 
 /** The name in a cell that may be `Name <address>`. A cell with several people has no one name. */
 function nameInCell(cell: string): string {
   if (!cell.includes('@') || !cell.includes('<')) return cell
 
-  const [only, other] = parseEmailAddressList(cell)
+  const [only, other] = parsePastedLine(cell)
   return only && !other ? only.name : ''
 }
 
@@ -139,88 +164,55 @@ function rowStatusOf(cells: readonly string[], columns: readonly ReadColumn[]): 
   }, defaultStatus)
 }
 
-/** A line can carry a status, as in `ana@example.org (unsubscribed)`. That is no part of the name. */
-function withStatusOfLine({ name, address, remark }: PastedPerson, forGuests: boolean): Mailbox & RowStatus {
-  const [label = ''] = name.split(':')
-  const marks = [name, label, /\(([^()]*)\)$/.exec(name)?.[1] ?? '', remark, ...remark.split(/[(),;|\t]| [-–—] /, 20)]
-  const found = marks.flatMap((mark) => {
-    const status = personStatusOfCell(mark, forGuests)
-    return status ? { mark: mark.replace(/^\P{L}+|[()]/gu, '').trim(), status } : []
-  })
-  const chosen = found.find(({ status }) => status !== 'yes') ?? found[0]
-  if (!chosen) return { name, address, ...defaultStatus }
-
-  const { mark, status } = chosen
-  const rest = personStatusOfCell(name, forGuests) ? '' : name.replace(`(${mark})`, '').replace(`${mark}:`, '').trim()
-  return { name: rest, address, status, note: t('Marked “{mark}”', { mark: shorten(mark) }) }
-}
-
-export async function peopleFromText(text: string, options: ListOptions): Promise<Result<PeopleList>> {
+/** Reads the people in lines of text. `header` is a row that only says that addresses follow. */
+export async function peopleFromText(text: string, options: ListOptions, header?: Row): Promise<Result<PeopleList>> {
   // Refuse an overlong list early, by counting @ signs. Allow two per person, since a name can repeat the address.
   if (text.split('@', 2 * maxRows + 2).length > 2 * maxRows + 1) return tooManyRowsError()
-  const peopleIn = (line: string) => parsePastedLine(line).map((one) => withStatusOfLine(one, Boolean(options.eventId)))
-  const written = text
-    .split('\n')
-    .values()
-    .flatMap((line, at) => (line ? peopleIn(line).map((one) => ({ ...one, line: at + 1 })) : []))
-  const entries = await personEntriesOf(written, options)
-  const columns = { email: 0, name: 0, lastName: 0, status: 0 }
-  return entries.ok ? ok({ headers: [], columns, statusColumns: [], entries: entries.value }) : entries
+
+  // An address above the header is part of a title.
+  const start = header?.line ?? 0
+  const isSkipped = (line: string, at: number) => at + 1 === start || (at < start && line.includes('@'))
+  const lines = joinWrappedLines(text.split('\n').map((line, at) => (isSkipped(line, at) ? '' : line)))
+  const headings = headingsByLine(lines)
+  const written = lines.values().flatMap(({ line, text }) => {
+    const people = headings.has(line) ? parsePastedLine(text) : []
+    return people.map((one) => ({
+      ...one,
+      ...defaultStatus,
+      line: line + one.linesBefore,
+      heading: headings.get(line),
+    }))
+  })
+
+  // A line of text is read like a table of two columns: name and address.
+  const read = await readListedPeople(
+    written,
+    lines.filter(({ line }) => !headings.has(line)),
+    2,
+    options,
+  )
+  if (!read.ok) return read
+  return ok({ ...read.value, headers: [], columns: { email: 0, name: 0, lastName: 0, status: 0 } })
 }
 
-async function personEntriesOf(
-  listed: IteratorObject<ListedPerson>,
-  { eventId }: ListOptions,
-): Promise<Result<PersonEntry[]>> {
-  const written = listed.take(maxRows + 1).toArray()
-  if (written.length > maxRows) return tooManyRowsError()
-  const entries: PersonEntry[] = []
-  const firsts = new Map<string, PersonEntry>()
-  for (const one of written) {
-    // Yield, so that the server can answer other requests.
-    if (entries.length % 1000 === 999) await pause()
-    const entry = personEntryOf(one)
-    const first = firsts.get(entry.email)
-    entries.push(
-      first ? { ...entry, outcome: 'repeated', note: t('Same address as line {line}', { line: first.line }) } : entry,
-    )
-    if (first) {
-      first.name ||= entry.name
-      if (compareWaitingTimes(entry, first) < 0) first.waitsSince = entry.waitsSince
-      if (isHigherPriorityStatus(entry.status, first.status, Boolean(eventId)))
-        Object.assign(first, { status: entry.status, note: entry.note })
-    } else if (entry.outcome === 'new') firsts.set(entry.email, entry)
+/** What tables and text share. `headings` are the lines that are about no single person. */
+async function readListedPeople(
+  written: IteratorObject<PersonWithWords>,
+  headings: readonly PastedLine[],
+  width: number,
+  options: ListOptions,
+): Promise<Result<Omit<PeopleList, 'headers' | 'columns'>>> {
+  const listed: PersonWithWords[] = []
+  for (const person of written) {
+    if (listed.push(person) > maxRows) return tooManyRowsError()
+    if (listed.length % 1000 === 0) await pause()
   }
-  return ok(entries)
+
+  const { people, statusColumns, remarks } = await readWordsAsColumns(listed, headings, width, options)
+  return ok({ entries: await personEntriesOf(people, Boolean(options.eventId)), statusColumns, remarks })
 }
 
 function describeCell(column: number, header: string, value: string): string {
   if (header) return value ? t('“{header}” is “{value}”', { header, value }) : t('“{header}” is empty', { header })
   return value ? t('Column {column} is “{value}”', { column, value }) : t('Column {column} is empty', { column })
-}
-
-const shorten = (text: string, most = 60) => (text.length > most ? `${text.slice(0, most - 1).toWellFormed()}…` : text)
-const cleanName = prose(tField('The name'), 60, 'one').pipe(personName)
-
-function personEntryOf({
-  line,
-  name: given,
-  address,
-  status,
-  note: statusInfo,
-  waitsSince,
-}: ListedPerson): PersonEntry {
-  // Other guests can see names, so drop a name that contains an email address.
-  const name =
-    !given || /\S@\S/.test(given)
-      ? ''
-      : (cleanName.safeParse(shorten(stripVTControlCharacters(given).replace(/[\s\p{Cc}]+/gu, ' '))).data ?? '')
-  // Strip quotes: Outlook puts them around addresses, and spreadsheets mark text with an apostrophe.
-  const email = emailAddress.safeParse(address.slice(0, 300).replace(/^['‘“]|['’”.]$/g, '')).data
-  const entry = { line, name, status, waitsSince }
-  if (email) return { ...entry, email, outcome: 'new', note: statusInfo }
-  const note = address
-    ? t('“{address}” isn’t an email address.', { address: shorten(address) })
-    : t('The email address is missing.')
-  return { ...entry, email: '', outcome: 'unusable', note, hasTypo: address.includes('@') }
 }

@@ -1,15 +1,16 @@
 import { decodeText } from '#domains/import/files/decode-text'
 import { readCsv } from '#domains/import/formats/csv'
 import { readExcel, type Sheet } from '#domains/import/formats/excel'
-import { looksLikeEmail, maxBy, unreadableFileError } from '#domains/import/rules-table-rows'
+import { looksLikeEmail, maxBy, type Row, unreadableFileError } from '#domains/import/rules-table-rows'
 import { saveAsAdvice, unsupportedFormatMessage } from '#domains/import/view'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
 import { withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
 import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './people-from-table-or-text.ts'
+import { remarksOnOtherAddresses } from './remarks.ts'
 import { undecidedStatusWarning } from './rules.ts'
-import { findHeader, isHeaderlessTable } from './rules-guess-columns.ts'
+import { findHeader, hasKnownHeader, isTable } from './rules-guess-columns.ts'
 
 /** The people in a file. `warnings` are about the whole file. */
 type PeopleFile = { people: PeopleList; warnings: string[] }
@@ -25,7 +26,7 @@ export async function readPeople(bytes: Buffer, options: ListOptions = {}): Prom
   const undecided = undecidedStatusWarning(entries, people.statusColumns)
   if (options.columns?.email !== undefined || entries.some(({ email }) => email))
     return ok({ people, warnings: undecided ? [...warnings, undecided] : warnings })
-  const typo = entries.find(({ hasTypo }) => hasTypo)
+  const typo = entries.find(({ invalidAddress }) => invalidAddress?.includes('@'))
   const advice = typo
     ? withLabel(t('Line {line}', { line: typo.line }), typo.note)
     : t('If your old service doesn’t export them, put a link to this site’s {path} page in your last email there.', {
@@ -50,7 +51,15 @@ async function readPeopleWorkbook(
         otherSheet: other.name,
       }),
     )
-  return peopleFromTable(chosen?.rows ?? [], options, warnings)
+  const rows = chosen?.rows ?? []
+  return withOtherAddresses(await peopleFromTable(rows, options, warnings), rows)
+}
+
+function withOtherAddresses(read: Result<PeopleList>, rows: readonly Row[]): Result<PeopleList> {
+  if (!read.ok) return read
+
+  const { entries, remarks } = read.value
+  return ok({ ...read.value, remarks: [...remarks, ...remarksOnOtherAddresses(rows, entries, remarks)] })
 }
 
 /** PDF, RTF, HTML, XML, JSON, vCard and iCalendar files can hold addresses, but are not lists of people. */
@@ -67,7 +76,8 @@ async function readPeopleText(bytes: Buffer, options: ListOptions, warnings: str
   const rows = await readCsv(text)
   if (!rows.ok) return rows
   const header = findHeader(rows.value)
-  if ((header?.width ?? 0) > 1 || isHeaderlessTable(rows.value)) return peopleFromTable(rows.value, options, warnings)
-  const belowHeader = text.split('\n').fill('', 0, header?.line ?? 0)
-  return peopleFromText(belowHeader.join('\n'), options)
+  const read = isTable(rows.value, header)
+    ? await peopleFromTable(rows.value, options, warnings)
+    : await peopleFromText(text, options, header && hasKnownHeader(header) ? header : undefined)
+  return withOtherAddresses(read, rows.value)
 }

@@ -1,6 +1,9 @@
 import { headerSearchRows, looksLikeEmail, maxBy, type Row } from '#domains/import/rules-table-rows'
 import type { Columns } from '#domains/import/view'
+import { isClearHeading, possibleHeadingIn } from './rules-headings.ts'
+import { labelOf } from './rules-pasted-lines.ts'
 import { columnRulesOf, lettersOf, parseNormalizedWordList, personStatusOfCell } from './rules-status-keywords.ts'
+import { addressesIn } from './rules-words.ts'
 
 // Not translated in this file: words to look for, in many languages.
 
@@ -34,13 +37,17 @@ const mentionsEmail = (header: string) =>
 
 const filledCellCountOf = ({ cells }: Row) => cells.filter(Boolean).length
 const hasAddress = ({ cells }: Row) => cells.some(looksLikeEmail)
+export const hasKnownHeader = ({ cells }: Row): boolean => cells.some(isKnownHeader)
+
+/** "Do not email:" mentions email too, but is about the people below it. */
+const isHeading = (row: Row) => !hasKnownHeader(row) && isClearHeading(possibleHeadingIn(row))
 
 /** Finds the header row, which may be below a title row; undefined if there is none. */
 export function findHeader(rows: readonly Row[]): Row | undefined {
-  const top = rows.slice(0, headerSearchRows)
+  const top = rows.slice(0, headerSearchRows).filter((row) => hasAddress(row) || !isHeading(row))
   // A header can't be below an email address, unless that address is in a title row with fewer cells than the header.
   const mayBeAbove = (above: Row, row: Row) =>
-    !hasAddress(above) || (filledCellCountOf(above) < filledCellCountOf(row) && row.cells.some(isKnownHeader))
+    !hasAddress(above) || (filledCellCountOf(above) < filledCellCountOf(row) && hasKnownHeader(row))
   const isAboveData = (row: Row, at: number) =>
     !hasAddress(row) && top.slice(0, at).every((above) => mayBeAbove(above, row))
   const named = top.filter((row, at) => isAboveData(row, at) && row.cells.some(mentionsEmail))
@@ -56,8 +63,29 @@ export function findHeader(rows: readonly Row[]): Row | undefined {
   )
 }
 
-/** Whether rows without a header are a table, with the addresses in one column and something else beside them. */
-export function isHeaderlessTable(rows: readonly Row[]): boolean {
+/** Whether rows are a table. Lines that only list people, such as a To line, have separators too, but are none. */
+export function isTable(rows: readonly Row[], header: Row | undefined): boolean {
+  const isToLine = ({ cells }: Row) => cells.some((cell) => /<[^<>@]*@/.test(cell))
+  if (!header || header.width === 1)
+    return isHeaderlessTable(rows) && rows.some((row) => !isToLine(row) && hasNameOrStatus(row))
+  if (hasKnownHeader(header) || rows.some(hasNameOrStatus)) return true
+
+  const fitsHeader = (row: Row) => row.width >= header.width && row.cells.every((cell) => !cell || looksLikeEmail(cell))
+  return !labelOf(header.cells[0] ?? '') && rows.some(fitsHeader)
+}
+
+/** Whether a row has a cell without an address beside one with an address, and no label such as `To:`. */
+function hasNameOrStatus({ cells }: Row): boolean {
+  const text = cells.join('\t')
+  if (!text.includes('@') || (labelOf(cells[0] ?? '') && addressesIn(text).length > 1)) return false
+
+  const outsideBrackets = text.replace(/\([^()]*\)/g, (part) => part.replaceAll('\t', ' ')).split('\t')
+  // A cell such as `invited by olga@example.org` is a remark, not a person.
+  return outsideBrackets.some((cell) => (cell && !cell.includes('@')) || /^\p{L}+ \p{Ll}+:? [^\s<(]+@/u.test(cell))
+}
+
+/** Whether rows without a header have the addresses in one column, and something else beside them. */
+function isHeaderlessTable(rows: readonly Row[]): boolean {
   const data = rows.filter(hasAddress)
   const places = new Set(data.map(({ cells }) => cells.findIndex(looksLikeEmail)))
   const cells = data.flatMap((row) => row.cells.filter(Boolean))

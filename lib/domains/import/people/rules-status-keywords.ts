@@ -136,6 +136,8 @@ export type ColumnRules = {
   yesWords?: RegExp
   /** Matches the values that are no status under this header: numbers under a count, or codes under a state. */
   neutral?: RegExp | undefined
+  /** Finds a status within a cell of free words, and the part that shows it. */
+  statusIn?: (cell: string) => [Status, string] | undefined
 }
 
 function splitHeaderIntoWords(header: string): string[] {
@@ -161,6 +163,17 @@ export function findOptOutWords(cell: string, forGuests: boolean): string | unde
   const isRefused = (word: string) => isMailWord(word) || (!forGuests && isMarketingWord(word))
   const at = all.findIndex((word, at) => isRefused(word) && isNegation(all[at - 1] ?? ''))
   return all.find(isOptOutWord) ?? (at < 0 ? undefined : `${all[at - 1]} ${all[at]}`)
+}
+
+/** Matches statuses that harmless sentences have too, as in "disabled access". */
+const isEverydayWord = makeWildcardWordMatcher('disabled spam blocked cleaned bouncing')
+
+/** Finds a status that means no within a sentence, as in "not coming this time". Undefined if it has none. */
+export function findRefusalWords(text: string): string | undefined {
+  const all = splitHeaderIntoWords(text).map((word) => (word === 'remove' ? 'removed' : word))
+  const saysNo = (run: string) => ['no', 'unsubscribed'].includes(statusWords.get(run) ?? '') && !isEverydayWord(run)
+  const runs = all.flatMap((_, at) => [1, 2, 3].map((length) => all.slice(at, at + length)))
+  return runs.find((run) => saysNo(run.join('')))?.join(' ')
 }
 
 const isPositiveWord = (word: string) => isSignUpWord(word) || isMarketingWord(word)

@@ -75,6 +75,8 @@ function guessStatus(
   forGuests: boolean,
 ): [Status, string] | null {
   if (!value) return [(isStatus && columnRules.empty) || 'yes', '']
+  const within = columnRules.statusIn?.(value)
+  if (within) return within
   // If the cell lists several tags, one such as "unsubscribed" decides the status.
   for (const part of value.split(/[,;|]/)) {
     const status = personStatusOfCell(part, forGuests)

@@ -10,8 +10,8 @@ import type { Status } from './rules-status-keywords.ts'
 /** A person in a file, with their outcome. Initially, `note` quotes the cell that their status came from. */
 export type PersonEntry = ReportRow & {
   status: Status
-  /** Whether the person's email address has an @ but is invalid. */
-  hasTypo?: boolean
+  /** What stands in place of a valid email address, as `note` quotes it. */
+  invalidAddress?: string
   /** When a person on the list's waitlist signed up, in milliseconds. */
   waitsSince?: number | undefined
 }

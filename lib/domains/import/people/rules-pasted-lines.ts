@@ -1,0 +1,59 @@
+import { addressesIn, isWrittenLikeName, mayBeAddress, statusInWords } from './rules-words.ts'
+
+/** A line of a pasted list. If it was wrapped, `text` has the line breaks, and `line` is the first number. */
+export type PastedLine = { line: number; text: string }
+
+// Not translated: the labels of an email's header. In `An: an@example.org`, the German one is a name.
+export const mailLabel = /^[\s*>]*(?:to|cc|bcc|from|(?:an|von|à|de|para|cc[io])(?!:\s*[^\s@]+@\S+$))\s?:/i
+
+const listMark = /^\s*(?:[-*•]|\d+[.)])\s/
+
+export const isListItem = (text: string): boolean => listMark.test(text)
+export const withoutListMark = (text: string): string => text.replace(listMark, '')
+
+/** The words at the start of a text, with the colon after them; empty if it has none. A time or link has no label. */
+export function labelOf(text: string): string {
+  const [label = ''] = /^[^@:："<]*[^\d@:："<]\d*(?<!mailto|https?)[:：](?!\d)\**/i.exec(text.slice(0, 200)) ?? []
+  return /\p{L}/u.test(label) ? label : ''
+}
+
+/** The lines that aren't blank. Those that belong together, such as a wrapped To line, are joined. */
+export function joinWrappedLines(lines: readonly string[]): PastedLine[] {
+  const joined: PastedLine[] = []
+  let hasLabel = false
+  for (const [at, text] of lines.entries()) {
+    if (!text.trim()) continue
+
+    const open = joined.at(-1)
+    const above = lines[at - 1] ?? ''
+    if (open && above.trim() && (isWrapped(above, text, hasLabel) || isRemarkOn(above, text))) open.text += `\n${text}`
+    else {
+      joined.push({ line: at + 1, text })
+      hasLabel = labelOf(text) !== ''
+    }
+  }
+  return joined
+}
+
+function isWrapped(above: string, text: string, hasLabel: boolean): boolean {
+  if (!mayBeAddress(text) || labelOf(text) || isListItem(text)) return false
+  // Gmail wraps after the opening bracket, and other programs within a name's quotation marks.
+  if (above.trimEnd().endsWith('<') || (/(?:^|\s)"[^"@]+$/.test(above) && /^[^"@]+" ?</.test(text))) return true
+
+  const isListOpen = hasLabel && (mayBeAddress(above) || mailLabel.test(above))
+  if (isListOpen && (/[,;]$/.test(above.trimEnd()) || /^\s*[,;]/.test(text))) return true
+
+  // A line that ends within a name has that name's start after its last separator.
+  const end = above.slice(Math.max(...[',', ';', ':'].map((mark) => above.lastIndexOf(mark))) + 1)
+  if (end === above || /[@)]/.test(end) || !/\p{L}/u.test(end) || statusInWords(end)) return false
+  if (/^\s*</.test(text)) return hasLabel || mayBeAddress(above)
+
+  const isInList = mayBeAddress(above) && (hasLabel || addressesIn(`${above} ${text}`).length > 2)
+  return isInList && isWrittenLikeName(end) && /^[^<@]*</.test(text)
+}
+
+/** Words in brackets, or indented under a person, are about that person. */
+function isRemarkOn(above: string, text: string): boolean {
+  const isBelowPerson = mayBeAddress(above) && !text.includes('@') && !text.trimEnd().endsWith(':')
+  return isBelowPerson && (text.startsWith('(') || text.search(/\S/) > above.search(/\S/))
+}

@@ -1,0 +1,85 @@
+import {
+  findOptOutWords,
+  findRefusalWords,
+  lettersOf,
+  personStatusOfCell,
+  type Status,
+} from './rules-status-keywords.ts'
+
+// What the free words in a pasted list are: a status, a name or an address.
+
+/** Matches what is in angle brackets, or else a word. */
+export const word = /<[^<>]*>|[^\s<>()[\],;:|"*–—→（）：]+/g
+
+/** Matches what stands between the parts of a text, as in `Ana (Acme) - paid`. */
+export const partSeparator = /([()[\],;:|\t–—]|\s-\s)/
+
+/** A link such as `example.org/@ana` has an @ too. */
+export const mayBeAddress = (text: string): boolean => /[^\s/]@\S/.test(text)
+
+export const addressesIn = (text: string): string[] => (text.match(word) ?? []).filter(mayBeAddress)
+
+export const withoutBrackets = (address: string): string => address.replace(/[<>]|^-/g, '').trim()
+
+export function partsOf(text: string): string[] {
+  const parts = text.slice(0, 1000).split(partSeparator)
+  return parts.filter((part) => /\p{L}/u.test(part)).map((part) => part.trim())
+}
+
+/** The status that free words give, and the part that shows it. It is `unknown` if they may mean no. */
+export function statusInWords(text: string, forGuests = false): [Status, string] | undefined {
+  const parts = partsOf(text)
+  if (parts.length === 0) return undefined
+
+  const read = [...parts, text].map((part) => [personStatusOfCell(part, forGuests), part] as const)
+  const firstOf = (...wanted: Status[]) =>
+    read.find((one): one is [Status, string] => wanted.includes(one[0] ?? 'unknown'))
+  const doubt = findOptOutWords(text, forGuests) ?? findRefusalWords(text)
+  const refusal = firstOf('unsubscribed', 'no') ?? (doubt ? ['unknown', doubt] : undefined)
+  if (refusal) return refusal
+
+  const isAllYes = read.slice(0, -1).every(([status]) => status === 'yes')
+  return firstOf('unconfirmed', 'to-approve', 'waitlist') ?? (isAllYes ? ['yes', text] : undefined)
+}
+
+/** Whether words may mean that someone opted out or isn't coming. */
+export function maySayNo(text: string): boolean {
+  const [status] = statusInWords(text) ?? []
+  return status === 'unsubscribed' || status === 'no' || status === 'unknown'
+}
+
+/** Whether the first and last word begin with a capital, or with a letter that has no case. "van Dijk" does too. */
+export function isWrittenLikeName(text: string): boolean {
+  const words = text.match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}'’-]*/gu) ?? []
+  const first = words.length === 2 && /^\p{Ll}{2,3}$/u.test(words[0] ?? '') ? words[1] : words[0]
+  return [first, words.at(-1)].every((one) => /^[\p{Lu}\p{Lo}]/u.test(one ?? ''))
+}
+
+/** Whether a text is one or two words of which an address has one, as `ana lima` and `alima@example.org`. */
+export function isNameOf(address: string, text: string): boolean {
+  const [first = '', second = '', third] = text.trim().split(/\s+/, 3).map(lettersOf)
+  const own = lettersOf(address.split('@')[0] ?? '')
+  return (
+    third === undefined && ((first.length > 1 && own.startsWith(first)) || (second.length > 2 && own.includes(second)))
+  )
+}
+
+export const comparable = (address: string): string =>
+  withoutBrackets(address)
+    .replace(/^['‘]|['’.]$/g, '')
+    .toLowerCase()
+
+export function withPairedBrackets(text: string): string {
+  const opening = /^[^(]*\)/.test(text) ? '(' : ''
+  const closing = text.lastIndexOf('(') > text.lastIndexOf(')') ? ')' : ''
+  return opening + text + closing
+}
+
+/** A text without its outer punctuation, and on one line. Marks that can be an answer stay, such as `?` and ❌. */
+export function wordsIn(text: string): string {
+  const [words = ''] = /[\p{L}\p{N}\p{So}+?~](?:.*[\p{L}\p{N}\p{M}\p{So}+?~])?/su.exec(text.slice(0, 1000)) ?? []
+  return withPairedBrackets(words.replace(/\s+/g, (space) => (/[\t\n]/.test(space) ? ', ' : ' ')))
+}
+
+export const joinWords = (texts: readonly string[]): string =>
+  [...new Set(texts.map(wordsIn))].filter(Boolean).join(', ')

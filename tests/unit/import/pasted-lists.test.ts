@@ -1,0 +1,202 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { readPeople } from '#domains/import/people/read-people-file'
+import type { ImportOptions } from '#domains/import/schema'
+import { newId } from '#lib/ids'
+import { readFiles } from '#tests/support/text/imports'
+
+const [a, b, c] = ['ana@example.org', 'bo@example.org', 'cy@example.org']
+const form = { askAboutWords: true }
+const guests = { eventId: newId() }
+
+const paste = (text: string, options: ImportOptions = {}) => readFiles({ '': text }, options)
+
+async function entriesOf(text: string, options: ImportOptions) {
+  const read = await readPeople(Buffer.from(text), options)
+  if (!read.ok) throw new Error(read.failure.message)
+  return read.value.people.entries.filter(({ outcome }) => outcome === 'new')
+}
+
+/** What becomes of each person: `in`, `out`, `?` if they wait for a decision, or else their status. */
+async function statuses(text: string, options: ImportOptions = {}): Promise<string> {
+  const short: Record<string, string> = { yes: 'in', no: 'out', unsubscribed: 'out', unknown: '?' }
+  return (await entriesOf(text, options)).map(({ status }) => short[status] ?? status).join(' ')
+}
+
+describe('a list of people', () => {
+  it.each([
+    `Ana Lima (${a}), Bo Berg (${b})`,
+    `'Ana Lima' <${a}>; 'Bo Berg' <${b}>`,
+    `To: Ana Lima <${a}<mailto:${a}>>; Bo Berg <${b}<mailto:${b}>>`,
+    `From: Ana Lima [mailto:${a}]\r\nTo:\tBo\u00A0Berg\u00A0<${b}>`,
+    `**To:** “Ana Lima” <${a}>,\n\t"Bo Berg" <${b}>`,
+    `To: Ana Lima <${a}>, Bo\n Berg <${b}>`,
+    `To: Ana Lima <${a}>, Bo Berg\n<${b}>`,
+    `To: Ana Lima <${a}>, Bo Berg <\n${b}>`,
+    `"Ana\n Lima" <${a}>, "Bo\n Berg" <${b}>`,
+    `An: Ana Lima <${a}> Cc: Bo Berg <${b}>`,
+    `Ana Lima <${a}> and Bo Berg <${b}>`,
+    `Ana Lima - ${a}, und Bo Berg - ${b}.`,
+    `Ana Lima: ${a}, Bo Berg: ${b}`,
+    `${a} (Ana Lima), ${b} (Bo Berg)`,
+    `${a} (Ana Lima) ${b} (Bo Berg)`,
+    `* [Ana Lima](mailto:${a})\n* Bo Berg [${b}](mailto:${b})`,
+    `1) Ana Lima ${a}\n\n2) Bo Berg ${b}`,
+  ])('has two names and nothing else in %j', async (text) => {
+    const { rows, problems, statusColumns } = await paste(text, form)
+
+    expect(rows.map(({ name, email }) => `${name} ${email}`)).toEqual([`Ana Lima ${a}`, `Bo Berg ${b}`])
+    expect([problems, statusColumns]).toEqual([[], []])
+  })
+
+  it.each([
+    `To: ${a}, ${b}, ${c}`,
+    `To: ${a}; ${b}\nCc: ${c};`,
+    `${a}, ${b} and ${c}`,
+    `'${a}' and '${b}' <3 and '${c}'.`,
+    `${a}, Bo (${b}), Cy (${c})`,
+    `${a}, ${b} (Acme, Inc), ${c}`,
+    `To: ${a}, Berg, Bo (${b}), ${c}`,
+    `From: ${a}\nSent: Monday, March 3\nTo: ${b}, ${c}\nSubject: Our mailing list`,
+    `Ana - ${a}\nOur mailing list\n${b}\n${c}`,
+  ])('is no table in %j', async (text) => {
+    expect(await statuses(text)).toBe('in in in')
+  })
+
+  it('keeps the line of each person in a wrapped line, and reports a name without an address', async () => {
+    const { rows } = await paste(`To: Ana <${a}>; Di Dunn;\nBerg, Bo <${b}>`)
+
+    expect(rows).toMatchObject([
+      { line: 1, name: 'Ana' },
+      { line: 2, name: 'Berg, Bo' },
+      { line: 1, outcome: 'unusable', note: expect.stringContaining('Di Dunn') },
+    ])
+  })
+})
+
+describe.each([
+  ['subscribers', {}],
+  ['guests', guests],
+])('pasted %s', (_kind, kind) => {
+  it.each([
+    [`Ana - ${a}\nBo - ${b} (unsubscribed in May)`, 'in ?'],
+    [`Ana - ${a}\nBo - ${b} - asked to be removed`, 'in ?'],
+    [`Ana - ${a}\nBo - ${b} - paid, but not coming this time`, 'in ?'],
+    [`${a}\n${b} - asked to be removed`, 'in ?'],
+    [`Ana - ${a}\nBo (asked to be removed) - ${b}`, 'in ?'],
+    [`Ana - ${a}\nBo - unsubscribed - ${b}`, 'in out'],
+    [`- Bo - ${b}\n  - asked to be removed\n- Cy - ${c}`, '? in'],
+    [`Ana <${a}> (unsubscribed, by phone), Bo <${b}>`, 'out in'],
+    [`Ana <${a}>, unsubscribed, Bo <${b}>`, 'out in'],
+    [`Ana - ${a} or ${c} - unsubscribed\nBo - ${b}`, 'out out in'],
+    [`Ana - ${a}\n\nUnsubscribed:\nBo - ${b}\n\nCy - ${c}`, 'in out out'],
+    [`Ana - ${a}, ${c} - unsubscribed`, 'out out'],
+    [`Ana (unsubscribed) ${a} / ${c}`, 'out out'],
+    [`Ana <${a}>, ${b} (unsubscribed)`, 'in out'],
+    [`Ana - ${a}\nBo - ${b} - dado de baja en mayo`, 'in ?'],
+    [`Ana, ${a}\nBo (unsubscribed), ${b}\nCy, ${c}`, 'in out in'],
+    [`Do not email these, they left:\nAna, ${a}\nBo, ${b}`, '? ?'],
+    [`Abgemeldet\n${b}\nAktiv\n${a}`, 'out in'],
+    [`Ana - ${a}\nDo not email:\nBo - ${b}`, 'in out'],
+    [`Do not email:\nBo, ${b}`, 'out'],
+    [`**Not going (2)**\n${b}\n${c}`, 'out out'],
+    [`Unsubscribed:\nBo - ${b}\nDi\nCy - ${c}`, 'out out'],
+    [`Ana - ${a}\n\nDi Dunn (no email)\nBo - ${b}`, 'in in'],
+    [`# Unsubscribed\n## 2024\n${b}\n## 2025\n${c}\n# Active\n${a}`, 'out out in'],
+    [`Unsubscribed:\nTo: ${a}, ${b}`, 'out out'],
+    [`Declined: Ana <${a}>; Bo <${b}>\nCy <${c}>`, 'out out in'],
+    [`Declined: Ana <${a}>;\nBo <${b}>\nAccepted: Cy <${c}>`, 'out out in'],
+    [`Declined: ${a}, ${b}; Going: ${c}`, 'out out in'],
+    [`Ana, ${a}\nUnsubscribed:\nBo, ${b}`, 'in out'],
+    [`Name\tEmail\nAna\t${a}\nUnsubscribed\t\nBo\t${b}`, 'in out'],
+    [`Name,Email\nAna,${a}\nBo,<${b}> (unsubscribed)`, 'in out'],
+    [`${a}\n${b}\n\nNot going:\n${b}`, 'in out'],
+    [`${b} - asked to be removed\n${b}`, '?'],
+  ])('leave out who said no, also for a program, in %j', async (text, expected) => {
+    expect([await statuses(text, { ...kind, ...form }), await statuses(text, kind)]).toEqual([expected, expected])
+  })
+
+  it.each([
+    [`Ana - ${a}\nBo - ${b} - peruttu`, 'in ?', 'peruttu'],
+    [`${a}\n${b} (no longer interested)`, 'in ?', 'no longer interested'],
+    [`Ana - ${a}\n❌ Bo - ${b}`, 'in ?', '❌'],
+    [`${a}\nFormer members\n${b}`, 'in ?', 'Former members'],
+    [`Crew: ${a}, ${b}\nCc: ${c}`, '? ? in', 'Crew'],
+    [`${a}\nMaybe:\n${b}`, 'in unconfirmed', 'Maybe'],
+    [`Ana - maybe - ${a}\nBo - ${b}`, 'unconfirmed in', 'maybe'],
+    [`Members:\n${a}\n${b}`, 'in in', 'Members'],
+    [`Ana - ${a} - +1 (555) 010-0100\nBo - ${b}`, 'in in', '+1 (555) 010-0100'],
+    [`Ana - ${a} - 555-010-0100\nBo - ${b}`, 'in in', '555-010-0100'],
+    [`Ana - ${a} - disabled access\nBo - ${b}`, '? in', 'disabled access'],
+    [`Ana 555 0100 ${a}\n${b} 555 0101`, 'in in', '555 0100'],
+  ])('wait only in a form, and give a program a remark, in %j', async (text, inForm, words) => {
+    expect(await statuses(text, { ...kind, ...form })).toBe(inForm)
+    expect(await statuses(text, kind)).toBe(inForm.replace(/\S+/g, 'in'))
+    expect((await paste(text, kind)).said).toContainEqual(expect.stringContaining(`“${words}”`))
+  })
+})
+
+it('still reads a “maybe” after an address for a program', async () => {
+  expect(await statuses(`Ana - ${a} - maybe\nInvited: Bo <${b}>`)).toBe('unconfirmed unconfirmed')
+})
+
+it('takes decisions about words and headings', async () => {
+  const text = `Ana - ${a} - VIP\nBo - ${b}\nAlumni:\nCy - ${c}`
+  const meanings: ImportOptions['meanings'] = [
+    { column: 3, value: 'VIP', means: 'yes' },
+    { column: 4, means: 'no' },
+  ]
+
+  expect((await paste(text, form)).statusColumns).toMatchObject([{ column: 3 }, { column: 4, header: 'Heading' }])
+  expect(await statuses(text, { ...form, meanings })).toBe('in in out')
+  expect(await statuses(`Ana, ${a}\nAlumni:\nCy, ${c}`, { ...form, meanings: meanings.slice(1) })).toBe('in out')
+})
+
+it.each([
+  `Ana, Lima, ${a}, ${c}\nBo, Berg, ${b}, ${a}`,
+  `Name,Email,Invited by\nAna,${a},Cy <${c}>\nBo,${b},${a}`,
+  `${a}, invited by ${c}\n${b}, invited by ${c}`,
+  `Exported by ${c}\nName,Email\nAna,${a}\nBo,${b}`,
+  `Exported by ${c}\nEmail\n${a}\n${b}`,
+  `Ana <${a}> (invited by ${c})\nBo <${b}>`,
+])('names the address that it doesn’t import in %j', async (text) => {
+  const { rows, said } = await paste(text, form)
+
+  expect(rows.map(({ email }) => email)).toEqual([a, b])
+  expect(said).toEqual([expect.stringContaining(c)])
+})
+
+it('loses no address and no word, and takes no one who opted out', async () => {
+  const person = fc.record({
+    shape: fc.constantFrom('@', 'N <@>', '"N" <@>', "'N' <@<mailto:@>>", 'N (@)', 'N - @', '@ (N)', 'Berg, N <@>'),
+    after: fc.constantFrom('', '', ' (W)', ' - W', ' (unsubscribed)', ' - asked to be removed', ' (W, opted out)'),
+  })
+  const section = fc.record({
+    heading: fc.constantFrom('W:\n', '## W\n', 'W:\nTo: ', 'Unsubscribed:\n', '## Not going (3)\n', 'W:\nDeclined: '),
+    separator: fc.constantFrom(', ', '; ', ';\r\n ', '\n', '\n- ', '\n\n'),
+    people: fc.array(person, { minLength: 1, maxLength: 5 }),
+  })
+  const options = fc.constantFrom<ImportOptions>({}, form, guests, { ...guests, ...form })
+
+  const property = fc.asyncProperty(fc.array(section, { minLength: 1, maxLength: 3 }), options, async (all, chosen) => {
+    let count = 0
+    const optedOut: string[] = []
+    const sections = all.map(({ heading, separator, people }) => {
+      const written = people.map(({ shape, after }, at) => {
+        const address = `p${count++}@example.org`
+        const hasLabel = heading.includes('Declined') && (at === 0 || /[,;]/.test(separator))
+        if (hasLabel || /unsub|not going|removed|opted/i.test(heading + after)) optedOut.push(address)
+        return shape.replaceAll('@', address).replace('N', `Zq${'x'.repeat(count)}n`) + after
+      })
+      return heading + written.join(separator)
+    })
+    const text = sections.join('\n').replace(/W/g, () => `zq${'x'.repeat(count++)}w`)
+
+    const { rows, problems, statusColumns } = await paste(text, chosen)
+    const shown = JSON.stringify([rows, problems, statusColumns])
+    const taken = (await entriesOf(text, chosen)).filter(({ status }) => status === 'yes').map(({ email }) => email)
+    expect(text.match(/p\d+@example\.org|zqx*[nw]/gi)?.filter((word) => !shown.includes(word))).toEqual([])
+    expect(taken.filter((email) => optedOut.includes(email))).toEqual([])
+  })
+  await fc.assert(property, { seed: 1, numRuns: 200 })
+})
