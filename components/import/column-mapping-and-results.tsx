@@ -11,7 +11,7 @@ import {
   type Report,
 } from '#domains/import/view'
 import { t } from '#lib/translation/t'
-import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
+import { CollapsibleList, Remarks } from './new-and-skipped-item-lists.tsx'
 
 type Props = { report: Report; chosen: ColumnChoice | undefined; onChange: (columns: ColumnChoice) => void }
 
@@ -45,6 +45,8 @@ export function ColumnMappingFields({ report: { headers, columns }, chosen, onCh
 
 export function PeopleByImportResult({ report: { counts, rows, problems } }: { report: Report }): ReactNode {
   const keyed = rows.map((row, key) => ({ ...row, key }))
+  // The last problems repeat the unusable rows, which have a list of their own.
+  const aboutLines = problems.slice(0, problems.length - counts.unusable).filter(({ line }) => line !== null)
   return (
     <div className="grid gap-2">
       {problems.map(({ line, message }) =>
@@ -54,6 +56,7 @@ export function PeopleByImportResult({ report: { counts, rows, problems } }: { r
           </Notice>
         ) : null,
       )}
+      <Remarks problems={aboutLines} open />
       {outcomes
         .filter((outcome) => counts[outcome] > 0)
         .map((outcome) => (

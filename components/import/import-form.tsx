@@ -79,7 +79,8 @@ export function ImportForm({ eventId, separateSeats, backlog, rsvpsCloseAt, time
     const upload = await encodeFiles(files)
     setBusy(null)
     const { source, message } = options
-    if (upload.ok) await requestImport(upload.value, { eventId, source, message, replaceLinks: true }, 'preview')
+    const first = { eventId, source, message, replaceLinks: true, askAboutWords: true }
+    if (upload.ok) await requestImport(upload.value, first, 'preview')
     else setFailure(upload.failure)
   }
 

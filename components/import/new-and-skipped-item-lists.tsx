@@ -146,7 +146,7 @@ export function ItemsToImportChecklist({ report, skip = [], onSkip }: NewItemsPr
 }
 
 export function SkippedItemsAndWarnings({ report: { items, counts, problems, sets } }: { report: Report }): ReactNode {
-  const [rows, remarks] = [items.map((item, at) => ({ item, at })), problems.map((problem, at) => ({ problem, at }))]
+  const rows = items.map((item, at) => ({ item, at }))
   return (
     <>
       {outcomes
@@ -168,31 +168,33 @@ export function SkippedItemsAndWarnings({ report: { items, counts, problems, set
               ))}
           </CollapsibleList>
         ))}
-      {problems.length > 0 ? (
-        <CollapsibleList
-          title={t('Worth a look')}
-          count={problems.length}
-          open={sets.length === 0 || problems.length <= 3}
-        >
-          {remarks.map(({ problem, at }) => (
-            <li key={at}>
-              {problem.message}
-              {problem.others && problem.others.length > 2 ? (
-                <details className="fold text-muted">
-                  <summary>
-                    {t('{count, plural, one {{count} time} other {{count} times}}', { count: problem.count ?? 0 })}
-                  </summary>
-                  {[problem, ...problem.others].map(formatFileAndLine).join(' · ')}
-                </details>
-              ) : (
-                <span className="block text-muted">
-                  {[problem, ...(problem.others ?? [])].map(formatFileAndLine).join(' · ')}
-                </span>
-              )}
-            </li>
-          ))}
-        </CollapsibleList>
-      ) : null}
+      <Remarks problems={problems} open={sets.length === 0 || problems.length <= 3} />
     </>
+  )
+}
+
+export function Remarks({ problems, open }: { problems: Report['problems']; open: boolean }): ReactNode {
+  if (problems.length === 0) return null
+  const remarks = problems.map((problem, at) => ({ problem, at }))
+  return (
+    <CollapsibleList title={t('Worth a look')} count={problems.length} open={open}>
+      {remarks.map(({ problem, at }) => (
+        <li key={at}>
+          {problem.message}
+          {problem.others && problem.others.length > 2 ? (
+            <details className="fold text-muted">
+              <summary>
+                {t('{count, plural, one {{count} time} other {{count} times}}', { count: problem.count ?? 0 })}
+              </summary>
+              {[problem, ...problem.others].map(formatFileAndLine).join(' · ')}
+            </details>
+          ) : (
+            <span className="block text-muted">
+              {[problem, ...(problem.others ?? [])].map(formatFileAndLine).join(' · ')}
+            </span>
+          )}
+        </li>
+      ))}
+    </CollapsibleList>
   )
 }

@@ -45,6 +45,25 @@ test('an organizer says what the values of a column mean', async ({ page }) => {
   await expect(page.getByRole('list', { name: 'New' })).toContainText(stays)
 })
 
+test('an organizer pastes a list with headings and remarks, and decides who is in', async ({ page }) => {
+  const [ana, bo, cy] = [freshAddress('ana'), freshAddress('bo'), freshAddress('cy')]
+  await signInAs(page, 'organizer')
+  await page.goto(paths.organizeImport())
+  const list = `Ana - ${ana} - 555 0100\n\nAlumni:\nBo - ${bo}\n\nUnsubscribed:\nCy - ${cy}`
+  await page.getByLabel('Or paste email addresses').fill(list)
+  await page.getByRole('button', { name: 'Preview' }).click()
+  await expect(page.getByRole('list', { name: 'Worth a look' })).toContainText('“555 0100”')
+  await expect(page.getByRole('button', { name: 'Import 1 person' })).toBeVisible()
+
+  await page.getByLabel('“Alumni” 1 person').selectOption('Import')
+  await page.getByLabel('Yes, they agreed').check()
+  await page.getByLabel('Where is this list from?').fill('Our notes')
+  await page.getByRole('button', { name: 'Import 2 people' }).click()
+  await expect(page.getByText('Imported 2 people.')).toBeVisible()
+  await expect(page.getByRole('list', { name: 'New' })).toContainText(bo)
+  await expect(page.getByRole('list', { name: 'New' })).not.toContainText(cy)
+})
+
 test('an organizer pastes guests and asks them, and one confirms', async ({ page, request }) => {
   const email = freshAddress('asked')
   await signInAs(page, 'organizer')
