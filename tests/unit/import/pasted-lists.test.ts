@@ -93,6 +93,7 @@ describe.each([
     [`Ana - ${a}, ${c} - unsubscribed`, 'out out'],
     [`Ana (unsubscribed) ${a} / ${c}`, 'out out'],
     [`Ana <${a}>, ${b} (unsubscribed)`, 'in out'],
+    [`Email: ${a}\nStatus: active\n\nEmail: ${b}\nStatus: unsubscribed`, 'in out'],
     [`Ana - ${a}\nBo - ${b} - dado de baja en mayo`, 'in ?'],
     [`Ana, ${a}\nBo (unsubscribed), ${b}\nCy, ${c}`, 'in out in'],
     [`Do not email these, they left:\nAna, ${a}\nBo, ${b}`, '? ?'],

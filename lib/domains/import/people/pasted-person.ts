@@ -1,4 +1,5 @@
 import { decodeWords } from 'postal-mime'
+import { labelOf } from './rules-pasted-lines.ts'
 import {
   comparable,
   isNameOf,
@@ -61,6 +62,9 @@ function splitOffWords(text: string): NameAndWords {
 }
 
 function nameAfter(text: string, address: string): NameAndWords {
+  // On the next line, a word before a colon is a label, such as “Status”.
+  if (/^\s*\n/.test(text) && labelOf(text.trim())) return { name: '', words: text }
+
   const isName = (part: string) => isWrittenLikeName(part) || isNameOf(address, part)
   const { name, words } = splitOffWords(text)
   if (isWrittenLikeName(name) && name.length <= maxNameLength) return { name: nameIn(name), words }

@@ -1,4 +1,4 @@
-import { addressesIn, isWrittenLikeName, mayBeAddress, statusInWords } from './rules-words.ts'
+import { addressesIn, isWrittenLikeName, mayBeAddress, maySayNo, statusInWords } from './rules-words.ts'
 
 /** A line of a pasted list. If it was wrapped, `text` has the line breaks, and `line` is the first number. */
 export type PastedLine = { line: number; text: string }
@@ -52,8 +52,12 @@ function isWrapped(above: string, text: string, hasLabel: boolean): boolean {
   return isInList && isWrittenLikeName(end) && /^[^<@]*</.test(text)
 }
 
-/** Words in brackets, or indented under a person, are about that person. */
+/** Words in brackets, indented, or with a no after their label, such as `Status: unsubscribed`, are about the person above. */
 function isRemarkOn(above: string, text: string): boolean {
   const isBelowPerson = mayBeAddress(above) && !text.includes('@') && !text.trimEnd().endsWith(':')
-  return isBelowPerson && (text.startsWith('(') || text.search(/\S/) > above.search(/\S/))
+  if (!isBelowPerson) return false
+
+  const label = labelOf(text)
+  const isLabeledNo = label !== '' && maySayNo(text.slice(label.length))
+  return isLabeledNo || text.startsWith('(') || text.search(/\S/) > above.search(/\S/)
 }
