@@ -8,7 +8,7 @@ import { t, tIn } from '#lib/translation/t'
 
 export type Figure = [label: string, value: ReactNode]
 
-/** The first figures are on the overview's card, and the others among its details. */
+/** The card has the first figures. Only the event's Overview has the others, among its details. */
 const figuresOnCard = 3
 
 const mutedText = (words: string) => <span className="font-normal font-text text-body text-muted">{words}</span>

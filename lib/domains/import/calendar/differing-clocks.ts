@@ -4,8 +4,9 @@ import { t } from '#lib/translation/t'
 const zonesOf = ({ convertedFrom, timeZone }: PlannedEvent) => `${convertedFrom?.zone} ${timeZone}`
 
 /**
- * Events with the same key are compared with each other. Many programs export single events in UTC, whatever their zone
- * was, so two of those may share a time by chance. They are therefore compared all together.
+ * Events with one key form a group, which gets a warning if it has more start times here than in the file. The key is
+ * the time in the file. But many programs write every single event in UTC, where two may share a time by chance, so
+ * those all form one group.
  */
 function comparisonKeyOf({ convertedFrom: from }: PlannedEvent): string | undefined {
   return from?.zone === 'UTC' && !from.repeats ? 'all' : from?.time

@@ -65,6 +65,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
     problems: [
       ...problems.slice(0, maxProblems),
       ...(more > 0 ? [{ file: plan.source.name ?? file, line: null, message: moreRemarks }] : []),
+      // These come last, so that the form can leave them to its list of unusable rows.
       ...entriesWith('unusable').map(({ line, note }) => ({ file, line, message: note })),
     ],
     questions: plan.questions,

@@ -1,14 +1,14 @@
 import { decodeWords } from 'postal-mime'
 import { labelOf } from './rules-pasted-lines.ts'
+import { statusInWords } from './rules-status-in-words.ts'
 import {
-  comparable,
+  comparableAddress,
   isNameOf,
   isWrittenLikeName,
   joinWords,
   mayBeAddress,
   partSeparator,
   partsOf,
-  statusInWords,
   withPairedBrackets,
   word,
 } from './rules-words.ts'
@@ -46,8 +46,8 @@ export function nameAndWordsOf({ before, address, after }: WrittenPerson, isAlon
 
 /** Email programs repeat an address as its name or its link. */
 function withoutAddress(text: string, address: string): string {
-  const own = comparable(address)
-  return text.slice(0, 1000).replace(word, (one) => (comparable(one) === own ? '' : one))
+  const own = comparableAddress(address)
+  return text.slice(0, 1000).replace(word, (one) => (comparableAddress(one) === own ? '' : one))
 }
 
 /** Takes out of a text what is no part of a name: a status, a number or another address. */

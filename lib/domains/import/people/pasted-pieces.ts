@@ -1,6 +1,7 @@
 import type { WrittenPerson } from './pasted-person.ts'
 import { labelOf } from './rules-pasted-lines.ts'
-import { comparable, isWrittenLikeName, mayBeAddress, statusInWords, word } from './rules-words.ts'
+import { statusInWords } from './rules-status-in-words.ts'
+import { comparableAddress, isWrittenLikeName, mayBeAddress, word } from './rules-words.ts'
 
 /** The text up to `separator`, which is empty if only spaces or words come before the next address. */
 export type Piece = WrittenPerson & { separator: string }
@@ -36,7 +37,7 @@ function splitLine(text: string): Piece[] {
     else if (token.startsWith('(')) {
       if (!found && token.includes('@')) tokens.lastIndex = index + 1
       else if (found && index - found.end <= 2) found.end = tokens.lastIndex
-    } else if (isAddressAt(text, match) && comparable(token) !== comparable(found?.address ?? '')) {
+    } else if (isAddressAt(text, match) && comparableAddress(token) !== comparableAddress(found?.address ?? '')) {
       if (found) endPiece(found.end, '')
       found = { index, address: token, end: tokens.lastIndex }
     }
@@ -69,7 +70,7 @@ function groupPieces(pieces: readonly Piece[]): Piece[] {
     if (address || isMistypedAddress(piece)) {
       grouped.push({ ...piece, before: nameStart + before })
       nameStart = ''
-    } else if (previous?.address && !nameStart && (isOnePerson || isRemark(before, isInName)))
+    } else if (previous?.address && !nameStart && (isOnePerson || isAboutPrevious(before, isInName)))
       previous.after += `${pieces[at - 1]?.separator}${before}`
     // Outlook writes `Lima, Ana <ana@example.org>` without quotation marks.
     else if (isInName) nameStart += before + separator
@@ -82,7 +83,7 @@ function groupPieces(pieces: readonly Piece[]): Piece[] {
 }
 
 /** Whether a text without an address is about the person before it. After `Declined:`, it is someone else. */
-function isRemark(text: string, mayBeInName: boolean): boolean {
+function isAboutPrevious(text: string, mayBeInName: boolean): boolean {
   if (!/\p{L}/u.test(text)) return true
   if (statusInWords(labelOf(text))) return false
 

@@ -11,6 +11,7 @@ import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-guess-columns.ts'
 import { headingsByLine, headingsOfTable } from './rules-headings.ts'
 import { joinWrappedLines, type PastedLine } from './rules-pasted-lines.ts'
+import { maySayNo } from './rules-status-in-words.ts'
 import { columnRulesOf, statusColumnRulesOf } from './rules-status-keywords.ts'
 import {
   type ColumnStatuses,
@@ -18,7 +19,7 @@ import {
   normalizeCellValue,
   readColumnStatuses,
 } from './rules-statuses.ts'
-import { joinWords, maySayNo } from './rules-words.ts'
+import { joinWords } from './rules-words.ts'
 import { readSignUpTimes } from './sign-up-times.ts'
 import { type PersonWithWords, readWordsAsColumns } from './words-as-columns.ts'
 
@@ -86,7 +87,7 @@ export async function peopleFromTable(
       ...statusInfo,
       name: name || one.name,
       words: joinWords([words, one.words]),
-      hasReleasedStatus: false,
+      statusCountsForPrograms: false,
     }))
   })
   const listed = await readListedPeople(written, headings, width, options)

@@ -42,9 +42,9 @@ async function readPeopleWorkbook(
 ): Promise<Result<PeopleList>> {
   const sheets = await readExcel(bytes)
   if (!sheets.ok) return sheets
-  const addressesIn = ({ rows }: Sheet) => rows.filter(({ cells }) => cells.some(looksLikeEmail)).length
-  const chosen = maxBy(sheets.value, addressesIn)
-  for (const other of sheets.value.filter((sheet) => sheet !== chosen && addressesIn(sheet) > 0))
+  const addressRowCountOf = ({ rows }: Sheet) => rows.filter(({ cells }) => cells.some(looksLikeEmail)).length
+  const chosen = maxBy(sheets.value, addressRowCountOf)
+  for (const other of sheets.value.filter((sheet) => sheet !== chosen && addressRowCountOf(sheet) > 0))
     warnings.push(
       t('We read only the sheet “{sheet}”. To import “{otherSheet}”, save it as its own file.', {
         sheet: chosen?.name ?? '',

@@ -6,6 +6,7 @@ import type { PersonEntry } from './rules.ts'
 /** A part of a list that is in no entry, and that the report quotes. */
 export type Remark = { line: number; text: string }
 
+// Unlike the readers, this looks for addresses anywhere in a cell, also inside links and quotation marks.
 const inAddress = '[^\\s<>()[\\],;:|"“”*/@]'
 const address = new RegExp(`(?<!${inAddress})${inAddress}+@${inAddress}+`, 'g')
 

@@ -1,4 +1,5 @@
-import { addressesIn, isWrittenLikeName, mayBeAddress, maySayNo, statusInWords } from './rules-words.ts'
+import { maySayNo, statusInWords } from './rules-status-in-words.ts'
+import { addressesIn, isWrittenLikeName, mayBeAddress } from './rules-words.ts'
 
 /** A line of a pasted list. If it was wrapped, `text` has the line breaks, and `line` is the first number. */
 export type PastedLine = { line: number; text: string }
@@ -26,7 +27,8 @@ export function joinWrappedLines(lines: readonly string[]): PastedLine[] {
 
     const open = joined.at(-1)
     const above = lines[at - 1] ?? ''
-    if (open && above.trim() && (isWrapped(above, text, hasLabel) || isRemarkOn(above, text))) open.text += `\n${text}`
+    if (open && above.trim() && (isWrapped(above, text, hasLabel) || isAboutPersonAbove(above, text)))
+      open.text += `\n${text}`
     else {
       joined.push({ line: at + 1, text })
       hasLabel = labelOf(text) !== ''
@@ -53,7 +55,7 @@ function isWrapped(above: string, text: string, hasLabel: boolean): boolean {
 }
 
 /** Words in brackets, indented, or with a no after their label, such as `Status: unsubscribed`, are about the person above. */
-function isRemarkOn(above: string, text: string): boolean {
+function isAboutPersonAbove(above: string, text: string): boolean {
   const isBelowPerson = mayBeAddress(above) && !text.includes('@') && !text.trimEnd().endsWith(':')
   if (!isBelowPerson) return false
 

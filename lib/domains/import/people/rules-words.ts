@@ -1,12 +1,6 @@
-import {
-  findOptOutWords,
-  findRefusalWords,
-  lettersOf,
-  personStatusOfCell,
-  type Status,
-} from './rules-status-keywords.ts'
+import { lettersOf } from './rules-status-keywords.ts'
 
-// What the free words in a pasted list are: a status, a name or an address.
+// The parts, names and addresses in the free text of a pasted list.
 
 /** Matches what is in angle brackets, or else a word. */
 export const word = /<[^<>]*>|[^\s<>()[\],;:|"*–—→（）：]+/g
@@ -26,28 +20,6 @@ export function partsOf(text: string): string[] {
   return parts.filter((part) => /\p{L}/u.test(part)).map((part) => part.trim())
 }
 
-/** The status that free words give, and the part that shows it. It is `unknown` if they may mean no. */
-export function statusInWords(text: string, forGuests = false): [Status, string] | undefined {
-  const parts = partsOf(text)
-  if (parts.length === 0) return undefined
-
-  const read = [...parts, text].map((part) => [personStatusOfCell(part, forGuests), part] as const)
-  const firstOf = (...wanted: Status[]) =>
-    read.find((one): one is [Status, string] => wanted.includes(one[0] ?? 'unknown'))
-  const doubt = findOptOutWords(text, forGuests) ?? findRefusalWords(text)
-  const refusal = firstOf('unsubscribed', 'no') ?? (doubt ? ['unknown', doubt] : undefined)
-  if (refusal) return refusal
-
-  const isAllYes = read.slice(0, -1).every(([status]) => status === 'yes')
-  return firstOf('unconfirmed', 'to-approve', 'waitlist') ?? (isAllYes ? ['yes', text] : undefined)
-}
-
-/** Whether words may mean that someone opted out or isn't coming. */
-export function maySayNo(text: string): boolean {
-  const [status] = statusInWords(text) ?? []
-  return status === 'unsubscribed' || status === 'no' || status === 'unknown'
-}
-
 /** Whether the first and last word begin with a capital, or with a letter that has no case. "van Dijk" does too. */
 export function isWrittenLikeName(text: string): boolean {
   const words = text.match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}'’-]*/gu) ?? []
@@ -64,7 +36,7 @@ export function isNameOf(address: string, text: string): boolean {
   )
 }
 
-export const comparable = (address: string): string =>
+export const comparableAddress = (address: string): string =>
   withoutBrackets(address)
     .replace(/^['‘]|['’.]$/g, '')
     .toLowerCase()
@@ -76,10 +48,10 @@ export function withPairedBrackets(text: string): string {
 }
 
 /** A text without its outer punctuation, and on one line. Marks that can be an answer stay, such as `?` and ❌. */
-export function wordsIn(text: string): string {
+export function trimPunctuation(text: string): string {
   const [words = ''] = /[\p{L}\p{N}\p{So}+?~](?:.*[\p{L}\p{N}\p{M}\p{So}+?~])?/su.exec(text.slice(0, 1000)) ?? []
   return withPairedBrackets(words.replace(/\s+/g, (space) => (/[\t\n]/.test(space) ? ', ' : ' ')))
 }
 
 export const joinWords = (texts: readonly string[]): string =>
-  [...new Set(texts.map(wordsIn))].filter(Boolean).join(', ')
+  [...new Set(texts.map(trimPunctuation))].filter(Boolean).join(', ')

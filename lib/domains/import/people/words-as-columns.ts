@@ -5,14 +5,15 @@ import { t } from '#lib/translation/t'
 import { type ListedPerson, shorten } from './person-entries.ts'
 import type { Remark } from './remarks.ts'
 import { mailLabel, type PastedLine } from './rules-pasted-lines.ts'
+import { maySayNo, statusInWords } from './rules-status-in-words.ts'
 import { type ColumnRules, columnRulesOf, yesOrNoIn } from './rules-status-keywords.ts'
 import { isHigherPriorityStatus, normalizeCellValue, readColumnStatuses } from './rules-statuses.ts'
-import { maySayNo, statusInWords, wordsIn } from './rules-words.ts'
+import { trimPunctuation } from './rules-words.ts'
 
 /** A person with the free words about them: those beside the address, and the heading and label above it. */
 export type PersonWithWords = ListedPerson & {
   words?: string
-  hasReleasedStatus?: boolean
+  statusCountsForPrograms?: boolean
   heading?: string | undefined
   label?: string
 }
@@ -40,14 +41,14 @@ export async function readWordsAsColumns(
     },
     { header: t('Heading'), cells: withAddress.map(headingOrLabelOf) },
   ]
-  const released = new Set(listed.filter((one) => one.hasReleasedStatus).map(({ words }) => words))
+  const forPrograms = new Set(listed.filter((one) => one.statusCountsForPrograms).map(({ words }) => words))
 
   const statusColumns: StatusColumn[] = []
   for (const [at, { header, cells }] of columns.entries()) {
     await pause()
     const column = width + at + 1
     const decisions = options.meanings?.filter((one) => one.column === column) ?? []
-    const rules = rulesOfWords(options, at === 0 ? released : new Set())
+    const rules = rulesOfWords(options, at === 0 ? forPrograms : new Set())
     const read = cells.some(Boolean) && readColumnStatuses(cells, rules, decisions, forGuests)
     if (!read) continue
 
@@ -65,7 +66,7 @@ export async function readWordsAsColumns(
   const beside = listed.flatMap(({ line, words = '', label = '' }) => [label, words].map((text) => ({ line, text })))
   const above = headings
     .filter(({ text }) => !mailLabel.test(text))
-    .map(({ line, text }) => ({ line, text: wordsIn(text) }))
+    .map(({ line, text }) => ({ line, text: trimPunctuation(text) }))
   return { people, statusColumns, remarks: remarksOn([...above, ...beside], statusColumns, options) }
 }
 
@@ -77,13 +78,14 @@ function headingOrLabelOf({ heading = '', label = '' }: PersonWithWords): string
   return !label || (maySayNo(heading) && !statusInWords(label)) ? heading : label
 }
 
-/** Programs never waited for such words. So without `askAboutWords`, only a no counts, and the `released` words. */
-function rulesOfWords({ eventId, askAboutWords }: Options, released: ReadonlySet<string | undefined>): ColumnRules {
+/** Without `askAboutWords`, unknown words make no one wait: only a no counts, and the words in `forPrograms`. */
+function rulesOfWords({ eventId, askAboutWords }: Options, forPrograms: ReadonlySet<string | undefined>): ColumnRules {
   const forGuests = Boolean(eventId)
   const statusIn = (text: string): ReturnType<typeof statusInWords> => {
+    // A bare “no” may answer any question, so it waits. A 0 is more often a count, such as of plus-ones.
     if (text !== '0' && yesOrNoIn(text) === false) return ['unknown', text]
 
-    return askAboutWords || released.has(text) || maySayNo(text) ? statusInWords(text, forGuests) : undefined
+    return askAboutWords || forPrograms.has(text) || maySayNo(text) ? statusInWords(text, forGuests) : undefined
   }
   return { ...(askAboutWords ? columnRulesOf('', forGuests) : { asks: 'never' }), statusIn }
 }

@@ -1,0 +1,22 @@
+import type { WrittenPerson } from './pasted-person.ts'
+import { labelOf } from './rules-pasted-lines.ts'
+
+type InLine = { hasName: boolean; hasOneAddress: boolean; isLast: boolean }
+
+/**
+ * The parts of a line in which “maybe” or “waitlist” counts for the API and the command. Earlier releases read a
+ * status only here, so reading one elsewhere would leave out people whom a program expects.
+ */
+export function textsThatCountForPrograms(
+  { before, address, after }: WrittenPerson,
+  { hasName, hasOneAddress, isLast }: InLine,
+): string[] {
+  if (hasOneAddress) {
+    const [, inBrackets = ''] = /\(([^()]*)\)/.exec(before) ?? []
+    return [hasName ? labelOf(before) : before, inBrackets, after]
+  }
+
+  // In a list, only brackets count: after a bare address, or after the last `Name <address>`.
+  const mayHaveStatus = (isLast && address.startsWith('<')) || (!hasName && !before.includes('@'))
+  return mayHaveStatus && after.trimStart().startsWith('(') ? [after] : []
+}
