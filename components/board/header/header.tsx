@@ -16,6 +16,7 @@ import { TimeLeft } from '#components/board/stage/time-left.tsx'
 import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
 import { Avatars } from '#components/ui/avatar.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { Link } from '#components/ui/link.tsx'
 import { LinkProgress } from '#components/ui/nav-link.tsx'
@@ -38,7 +39,7 @@ export function BoardHeader(): ReactNode {
   const tables = useTableComponents()
   const openDialog = useDialog()
   return (
-    <header className="board-header">
+    <header className={cx('board-header', moderator && 'moderates')}>
       <div className="board-event">
         <LogoLink />
         <div className="board-name">

@@ -3,7 +3,7 @@ import { newId } from '#lib/ids'
 import { bottomBar, chooseInMore, choosePhase, openMenu } from '#tests/e2e/support/board-page'
 import { test as base } from '#tests/e2e/support/browser'
 import { roomNames, roomTopics } from '#tests/support/board/full-room'
-import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { axeFindings, shownLinesOf, sidewaysFindings } from '#tests/support/browser/looks'
 import { aMeeting } from '#tests/support/database/dump'
 import { signInAs, signInByApi } from '#tests/support/sites/site'
 
@@ -192,6 +192,33 @@ test.describe('a moderator on a phone', () => {
     await openMenu(page)
     await expectInSight(button(page, 'Set a timer…'), button(page, 'Settings…'))
     expect(await axeFindings(page)).toEqual([])
+  })
+
+  test('has at most two lines in the header, and words on the timer’s buttons', async ({ page, room }) => {
+    const header = page.locator('.board-name')
+    async function expectTwoLinesWith(words: string): Promise<void> {
+      await expectInSight(header.getByText(words))
+      expect.soft(await shownLinesOf(header), words).toBe(2)
+    }
+
+    await signInAs(page, 'organizer')
+    const { timeboxId } = await room.discuss()
+    await open(page, room.url)
+    await expectTwoLinesWith('You started')
+    for (const name of ['Pause', 'Timer']) expect.soft(await shownLinesOf(button(page, name)), name).toBe(1)
+    await button(page, 'Pause').tap()
+    await expectTwoLinesWith('You paused')
+    expect.soft(await shownLinesOf(button(page, 'Resume'))).toBe(1)
+
+    await room.moderate({ type: 'resume-timebox', timeboxId })
+    await room.moderate({ type: 'end-timebox', timeboxId })
+    await expectTwoLinesWith('Distributed Systems')
+    await page.locator('.topic').last().scrollIntoViewIfNeeded()
+    await expectTwoLinesWith(longest)
+
+    await page.context().setOffline(true)
+    await button(page, 'Add 3 min').tap()
+    await expectTwoLinesWith('Offline: 1 change waiting')
   })
 })
 

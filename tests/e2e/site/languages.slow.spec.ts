@@ -11,7 +11,7 @@ import { everybody, live, type State, visit } from '#tests/pictures/state'
 import { boardStates, eventStates, linkStates } from '#tests/pictures/states'
 import { formStates } from '#tests/pictures/states-forms'
 import { organizeStates } from '#tests/pictures/states-organize'
-import { brokenWordFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { brokenWordFindings, shownLinesOf, sidewaysFindings } from '#tests/support/browser/looks'
 import { haltTimedJobs } from '#tests/support/sites/halt-timed-jobs'
 import { knowSite } from '#tests/support/sites/known'
 import { OwnSite } from '#tests/support/sites/own-site'
@@ -209,6 +209,9 @@ async function checkStates(page: Page, looker: Looker, states: State[], findings
         overflows.map((problem) => `${name} ${problem}`),
       )
       findings.add(place, await brokenWordFindings(page))
+      const header = page.locator('.board-name')
+      if (looker === 'organizer' && (await header.count()) && (await shownLinesOf(header)) > 2)
+        findings.add(place, ['has more than two lines in its header'])
       // A board gets its code when it is first opened.
       const { rows } = await db.query<{ joinCode: string | null }>('SELECT "joinCode" FROM "Board"')
       findings.addEnglish(

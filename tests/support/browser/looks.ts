@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import type axe from 'axe-core'
 
 const wcag = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
@@ -197,4 +197,23 @@ export function brokenWordFindings(page: Page): Promise<string[]> {
       return broken
     }),
   )
+}
+
+/** How many lines of text the element shows. Text that is cut off, or only for screen readers, doesn't count. */
+export function shownLinesOf(locator: Locator): Promise<number> {
+  return locator.evaluate((root) => {
+    const middles: number[] = []
+    const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT)
+    const range = new Range()
+
+    for (let text = texts.nextNode(); text; text = texts.nextNode()) {
+      range.selectNode(text)
+      for (const { left, top, height } of range.getClientRects()) {
+        const middle = top + height / 2
+        const isShown = text.parentElement?.contains(document.elementFromPoint(left + 3, middle))
+        if (isShown && middles.every((other) => Math.abs(other - middle) > height * 0.75)) middles.push(middle)
+      }
+    }
+    return middles.length
+  })
 }
