@@ -5,7 +5,7 @@ import { contentId } from './skip-link.tsx'
 
 type PageProps = {
   width?: 'wide' | 'text' | 'narrow' | 'organize'
-  /** Reduces the top padding, for pages that start with a picture. */
+  /** Reduces the top padding, for pages that start with a picture or a `ListTitle`. */
   tight?: boolean
   className?: string
   children: ReactNode
@@ -59,6 +59,11 @@ export function PageHeader({ kicker, title, lead, actions, className }: PageHead
       {actions ? <div className="flex flex-wrap gap-3">{actions}</div> : null}
     </header>
   )
+}
+
+/** The title of Events, Notes, Library and Search. It stays at one height, whatever stands beside it. */
+export function ListTitle({ children }: { children: ReactNode }): ReactNode {
+  return <h1 className="heading-tight self-start py-1.5 text-display">{children}</h1>
 }
 
 type SectionProps = { title: ReactNode; aside?: ReactNode; id?: string; className?: string; children: ReactNode }

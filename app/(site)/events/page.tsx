@@ -8,7 +8,7 @@ import { CoverTint } from '#components/events/event-cover.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
 import { NextEvent, NoNextEvent } from '#components/events/next-event.tsx'
 import { NextEventButtons } from '#components/events/next-event-buttons.tsx'
-import { Page, Section } from '#components/layout/page.tsx'
+import { ListTitle, Page, Section } from '#components/layout/page.tsx'
 import { PastEventsSection } from '#components/notes/notes-list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
@@ -65,8 +65,8 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
   return (
     <Page tight>
       <CoverTint event={next ?? coverWithoutEvent(site.accent)} />
-      <header className="relative mb-4 sm:mb-6">
-        <h1 className="heading-tight text-display">{t('Events')}</h1>
+      <header className="relative mb-3 sm:mb-5">
+        <ListTitle>{t('Events')}</ListTitle>
         {isMembersOnly(site) ? null : <PublicCalendar name={site.name} />}
       </header>
       {next && gathering ? (
@@ -105,7 +105,7 @@ function PublicCalendar({ name }: { name: string }): ReactNode {
   return (
     <details className="max-[22rem]:mt-2">
       <summary
-        className={`${buttonClass({ variant: 'secondary', size: 'small' })} end-0 top-0 min-[22rem]:absolute sm:top-2`}
+        className={`${buttonClass({ variant: 'secondary', size: 'small' })} end-0 top-0.5 min-[22rem]:absolute sm:top-2.5`}
       >
         {t('Add all to my calendar')}
       </summary>

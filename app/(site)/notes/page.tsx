@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { CurrentNewcomerCard } from '#app/current-newcomer-card.tsx'
 import { notFoundPage } from '#app/guard'
-import { Page } from '#components/layout/page.tsx'
+import { ListTitle, Page } from '#components/layout/page.tsx'
 import { NotesList } from '#components/notes/notes-list.tsx'
 import { NotesSearch } from '#components/notes/notes-search.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -27,8 +27,8 @@ export default async function AllNotesPage({ searchParams }: PageProps<'/notes'>
   const hasTopics = page > 1 || hasOlder || meetings.some(({ topics }) => topics.length > 0)
   return (
     <Page tight>
-      <header className="mt-3 mb-6 flex flex-wrap items-center justify-between gap-3 sm:mb-8">
-        <h1 className="heading-tight text-display">{t('Notes')}</h1>
+      <header className="mb-6 flex flex-wrap items-center justify-between gap-3 sm:mb-8">
+        <ListTitle>{t('Notes')}</ListTitle>
         {hasTopics ? <NotesSearch /> : null}
       </header>
       {meetings.length > 0 ? (

@@ -3,7 +3,7 @@ import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { CurrentNewcomerCard } from '#app/current-newcomer-card.tsx'
 import { notFoundPage } from '#app/guard'
-import { Page } from '#components/layout/page.tsx'
+import { ListTitle, Page } from '#components/layout/page.tsx'
 import { ActiveLibraryFilters, sortMenuOf, typeMenuOf } from '#components/resources/library-filter.tsx'
 import { LibraryTags, StartHere, TopicsWithItems, TypeShelves } from '#components/resources/library-first-page.tsx'
 import { LibraryItemList } from '#components/resources/library-item-list.tsx'
@@ -54,9 +54,9 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
 
   const newLink = search?.link?.isKnown === false ? search.link : null
   return (
-    <Page className="max-sm:pt-5">
+    <Page tight>
       <header className="library-head">
-        <h1 className="heading-tight text-display">{t('Library')}</h1>
+        <ListTitle>{t('Library')}</ListTitle>
         {/* The key resets the uncontrolled field when the URL changes. */}
         <LibrarySearchField
           key={href(listQuery)}
@@ -175,8 +175,8 @@ function Entries({ listQuery, library, firstPage, shelves }: LibraryPageData): R
 
 function EmptyLibrary(): ReactNode {
   return (
-    <Page className="max-sm:pt-5">
-      <h1 className="heading-tight text-display">{t('Library')}</h1>
+    <Page tight>
+      <ListTitle>{t('Library')}</ListTitle>
       <EmptyState
         action={
           <ButtonLink href={paths.suggest()} variant="secondary">

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { ListTitle, Page } from '#components/layout/page.tsx'
 import { SearchForm } from '#components/search/search-form.tsx'
 import { SearchResults } from '#components/search/search-results.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -26,8 +26,8 @@ export default async function SearchPage({ searchParams }: PageProps<'/search'>)
   const q = asked.kind === 'discussion' ? withKindFilter(typed, asked.kind) : typed
   const found = q.trim() === '' ? null : await searchWithRateLimit(q, page)
   return (
-    <Page width="text">
-      <PageHeader title={t('Search')} />
+    <Page width="text" tight>
+      <ListTitle>{t('Search')}</ListTitle>
       <SearchForm typed={q} error={found && !found.ok ? found.failure.message : null} />
       {found?.ok ? (
         <>

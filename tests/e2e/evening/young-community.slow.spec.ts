@@ -17,6 +17,15 @@ async function checkLooks(page: Page, name: string) {
   await keepScreen(page, name)
 }
 
+async function expectTitlesAtOneHeight(page: Page) {
+  const tops: (number | undefined)[] = []
+  for (const address of [paths.events(), paths.allNotes(), paths.resources()]) {
+    await page.goto(address)
+    tops.push((await page.getByRole('heading', { level: 1 }).boundingBox())?.y)
+  }
+  expect(tops).toEqual(Array(3).fill(Number(tops[0])))
+}
+
 test('a young community’s site speaks with its own words', async ({ evening }) => {
   const olga = await evening.aPerson('Olga')
   const { laptop } = olga
@@ -35,6 +44,10 @@ test('a young community’s site speaks with its own words', async ({ evening })
     await checkLooks(visitor, 'young 1 day one')
   })
 
+  await test.step('Events, Notes and Library start their titles at one height while they are empty', async () => {
+    for (const device of [visitor, laptop]) await expectTitlesAtOneHeight(device)
+  })
+
   await test.step('its README fills the home page', async () => {
     await laptop.goto(paths.organizeImport())
     const upload = laptop.getByLabel('Upload a file')
@@ -43,7 +56,7 @@ test('a young community’s site speaks with its own words', async ({ evening })
     await laptop.getByRole('button', { name: 'Import', exact: true }).click()
     await expectToRead(laptop, /^Imported/)
 
-    await visitor.reload()
+    await visitor.goto(paths.home())
     const lead = main.getByText('Do you look after a database that other people depend on?', { exact: true })
     await expect(lead).toBeInViewport({ ratio: 1 })
     await expect(button(main, 'Invite me')).toBeInViewport({ ratio: 1 })
@@ -65,6 +78,10 @@ test('a young community’s site speaks with its own words', async ({ evening })
     await press(main, /#03/)
     await expect(button(main, /^Its page/)).toHaveAttribute('href', 'https://lu.ma/example-breakfast-03')
     await expect(main).not.toContainText('not recorded')
+  })
+
+  await test.step('the three titles are still at one height', async () => {
+    for (const device of [visitor, laptop]) await expectTitlesAtOneHeight(device)
   })
 
   await test.step('the library starts with its books', async () => {
