@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { SearchPill } from '#components/search/search-pill.tsx'
 import { paths } from '#lib/paths'
-import { maxQueryLength } from '#lib/text/text-length'
 import { t } from '#lib/translation/t'
 
 /** Searches the topics of published notes. */
@@ -12,7 +11,6 @@ export function NotesSearch(): ReactNode {
       scope="notes"
       label={t('Search the notes')}
       placeholder={t('What did we say about…')}
-      limit={maxQueryLength}
       className="notes-list-search"
     >
       <input type="hidden" name="kind" value="discussion" />

@@ -1,13 +1,12 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
-import { Button } from '#components/ui/button.tsx'
-import { LimitedTextInput } from '#components/ui/limited-text-input.tsx'
 import { kinds } from '#domains/search/rules-searchable-kinds'
 import { kindFilterValueOf, withKindFilter } from '#domains/search/view-kind-filter'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { maxQueryLength, searchTooLongMessage } from '#lib/text/text-length'
-import { t, tIn } from '#lib/translation/t'
+import { t } from '#lib/translation/t'
+import { SearchPill } from './search-pill.tsx'
+import { SearchTips } from './search-tips.tsx'
 
 const filters = perLanguage(() => [
   ['', t('Everything')] as const,
@@ -25,29 +24,16 @@ export function SearchForm({ typed, error }: { typed: string; error: string | nu
   }))
   return (
     <>
-      <search>
-        <form method="get" action={paths.search()} className="mb-6 flex items-start gap-3">
-          <div className="min-w-0 flex-1">
-            <LimitedTextInput
-              scope="search"
-              name="q"
-              type="search"
-              label={t('Search for')}
-              hint={tIn(
-                'begin with a subject and a month instead; keep tag: and after:',
-                'Try book from last spring, “exact words”, -word, tag:basics, after:2024.',
-              )}
-              defaultValue={typed}
-              limit={maxQueryLength}
-              tooLong={searchTooLongMessage()}
-              errors={error === null ? undefined : [error]}
-            />
-          </div>
-          <Button type="submit" className="mt-7">
-            {tIn('verb', 'Search')}
-          </Button>
-        </form>
-      </search>
+      <SearchPill
+        action={paths.search()}
+        scope="search"
+        label={t('Search for')}
+        placeholder={t('Events, notes, links…')}
+        typed={typed}
+        errors={error === null ? undefined : [error]}
+        className="mt-3"
+      />
+      <SearchTips />
       {typed.trim() && error === null ? (
         <div className="chips-row">
           <FilterLinks label={t('Show')} links={links} />

@@ -43,7 +43,11 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
             </>
           }
         >
-          {result.excerpt.length > 0 ? <HighlightedExcerpt parts={result.excerpt} /> : null}
+          {result.excerpt.length > 0 ? (
+            <span className="line-clamp-2">
+              <HighlightedExcerpt parts={result.excerpt} />
+            </span>
+          ) : null}
         </IconListRow>
       ))}
     </ul>

@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
+import { shownLinesOf } from '#tests/support/browser/looks'
 import { aMeeting } from '#tests/support/database/dump'
 import { signInAs } from '#tests/support/sites/site'
 
@@ -82,6 +83,29 @@ test.describe('without JavaScript', () => {
     await first.click()
     await main.getByRole('link', { name: 'Tail latency' }).first().click()
     await expect(page).toHaveURL('/notes/sample-slow-requests/tail-latency')
+  })
+
+  test('on a phone, the syntax is in a fold, and an excerpt shows its match within two lines', async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 })
+    await page.goto('/search?q=latency')
+    await expect.soft(page.getByRole('main').locator('.search-pill').getByRole('searchbox')).toHaveValue('latency')
+
+    const excerpts = page.locator('.entry-line')
+    await expect(excerpts.locator('mark').first()).toBeVisible()
+    for (const excerpt of await excerpts.all()) {
+      await excerpt.scrollIntoViewIfNeeded()
+      expect.soft(await shownLinesOf(excerpt)).toBeLessThanOrEqual(2)
+    }
+    // A result whose title has the word shows the beginning of its text instead.
+    const matchedInText = page.locator('.entry-row', { hasNot: page.getByRole('heading', { name: 'latency' }) })
+    for (const row of await matchedInText.filter({ has: page.locator('mark') }).all()) {
+      await row.scrollIntoViewIfNeeded()
+      await expect(row.locator('mark').first()).toBeInViewport({ ratio: 0.9 })
+    }
+
+    await expect(page.getByText('tag:basics')).toBeHidden()
+    await page.getByText('Search tips').click()
+    await expect(page.getByText('tag:basics')).toBeVisible()
   })
 
   test('a search without results offers a wider one, tags, and the next board', async ({ page }) => {
