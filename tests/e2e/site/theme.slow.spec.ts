@@ -1,4 +1,4 @@
-import { expect, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
 import { unreadable } from '#tests/support/browser/looks'
 import { aMeeting } from '#tests/support/database/dump'
@@ -6,15 +6,17 @@ import { monthlyMeeting } from '#tests/support/sites/site'
 
 const dark = 'rgb(13, 22, 44)'
 
-async function groundOf(page: Page): Promise<string> {
-  return page.evaluate(() => {
+function channelsOf(locator: Locator, property = 'background-color'): Promise<number[]> {
+  return locator.evaluate((element, name) => {
     // A canvas returns sRGB, whatever the stylesheet uses.
     const canvas = document.createElement('canvas').getContext('2d') as CanvasRenderingContext2D
-    canvas.fillStyle = getComputedStyle(document.documentElement).backgroundColor
+    canvas.fillStyle = getComputedStyle(element).getPropertyValue(name)
     canvas.fillRect(0, 0, 1, 1)
-    return `rgb(${[...canvas.getImageData(0, 0, 1, 1).data.slice(0, 3)].join(', ')})`
-  })
+    return [...canvas.getImageData(0, 0, 1, 1).data.slice(0, 3)]
+  }, property)
 }
+
+const groundOf = async (page: Page) => `rgb(${(await channelsOf(page.locator('html'))).join(', ')})`
 
 test('the color theme changes at once, persists, and is in the first HTML', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light' })
@@ -28,6 +30,23 @@ test('the color theme changes at once, persists, and is in the first HTML', asyn
   expect(await (await page.request.get('/')).text()).toMatch(/<html[^>]* data-theme="dark"/)
   await page.getByRole('button', { name: 'Match my device' }).click()
   await expect.poll(() => groundOf(page)).not.toBe(dark)
+})
+
+test('in the dark, sticky notes are dimmer and takeaways are amber', async ({ page }) => {
+  const brightnessOfNote = async () => Math.max(...(await channelsOf(page.locator('.sticky-note').first())))
+  await page.emulateMedia({ colorScheme: 'light' })
+  await page.goto('/about')
+  const inTheLight = await brightnessOfNote()
+  await page.emulateMedia({ colorScheme: 'dark' })
+  expect.soft(await brightnessOfNote()).toBeLessThan(inTheLight - 15)
+
+  await page.goto('/notes/sample-slow-requests')
+  const takeaway = page.locator('.notes-takeaways').first()
+  const colors = [await channelsOf(takeaway), await channelsOf(takeaway.locator('.prose-quorum'), 'color')]
+  for (const [red = 0, green = 0, blue = 0] of colors) {
+    expect(red).toBeGreaterThan(green)
+    expect(green).toBeGreaterThan(blue * 1.4)
+  }
 })
 
 test('forced colors still show filled marks, the current page, and readable text', async ({ page }) => {

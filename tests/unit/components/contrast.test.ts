@@ -46,7 +46,7 @@ function readTokens(): Map<string, [Oklch, Oklch]> {
 
 const grounds = ['enamel', 'surface', 'rim-soft', 'soft']
 const papers = [0, 1, 2, 3, 4, 5].map((number) => `pale-${number}`)
-const softs = ['yes-soft', 'no-soft', 'now-soft']
+const softs = ['yes-soft', 'no-soft', 'now-soft', 'takeaway']
 const across = (some: readonly string[], others: readonly string[]) =>
   some.flatMap((one) => others.map((other) => [one, other] as const))
 
@@ -60,6 +60,7 @@ const texts = [
   ['no', 'no-soft'],
   ['on-no', 'no'],
   ['on-now', 'now'],
+  ['on-takeaway', 'takeaway'],
   ['enamel', 'ink'],
   ...across(['cup-digits', 'cup-note'], ['cup-coffee']),
 ] as const
@@ -121,6 +122,9 @@ it('covers every color in use for text, backgrounds and edges', () => {
   expect(used.text.size).toBeGreaterThan(5)
 })
 
+const levels = ['00', '20', '40', '60', '80', 'a0', 'c0', 'e0', 'ff']
+const accents = levels.flatMap((red) => across(levels, levels).map(([green, blue]) => `#${red}${green}${blue}`))
+
 describe.each([
   ['light', 0],
   ['dark', 1],
@@ -133,8 +137,6 @@ describe.each([
   }
 
   it('have enough contrast with any accent color', () => {
-    const levels = ['00', '20', '40', '60', '80', 'a0', 'c0', 'e0', 'ff']
-    const accents = levels.flatMap((red) => across(levels, levels).map(([green, blue]) => `#${red}${green}${blue}`))
     const weak = accents.flatMap((accent) => {
       const { fill, on, hover, rim, soft } = accentShades(accent)[themeName]
       const own: Record<string, string> = { accent: fill, 'on-accent': on, hover, rim, 'rim-soft': soft }
@@ -145,6 +147,19 @@ describe.each([
       return [...texts.filter(below(4.5)), ...shapes.filter(below(3))].map((pair) => `${accent}: ${pair}`)
     })
     expect(weak).toEqual([])
+  })
+
+  it('keep muted text readable on sticky notes', () => {
+    const css = readFileSync('components/ui/surfaces.css', 'utf8')
+    const share = Number(/--muted: color-mix\(in oklab, var\(--ink\) (\d+)%/.exec(css)?.[1]) / 100
+    // The ink has almost no chroma, so only the lightness is mixed.
+    const mutedOn = (paper: string): Oklch => [of('on-pale')[0] * share + of(paper)[0] * (1 - share), 0, 0]
+    expect(papers.filter((paper) => !(contrast(mutedOn(paper), of(paper)) >= 4.5))).toEqual([])
+  })
+
+  it('keep large text in any accent color readable on sticky notes, which have the light theme', () => {
+    const rims = accents.map((accent) => accentShades(accent).light.rim)
+    expect(across(rims, papers).filter(([rim, paper]) => contrast(rim, of(paper)) < 3)).toEqual([])
   })
 
   it('keep text on the café table readable with any hue', () => {
@@ -176,10 +191,4 @@ it.each(['#f97316', '#facc15'])('fills buttons with %s itself, and darkens no te
   const { light, dark } = accentShades(accent)
   expect([light.fill, dark.fill, dark.rim]).toEqual([accent, accent, expect.stringMatching(/^#f/)])
   expect(light).toMatchObject({ on: '#000000', rim: '#151d2e' })
-})
-
-it('keeps muted text readable on sticky notes, which have the light theme', () => {
-  const tokens = readTokens()
-  const light = (name: string) => tokens.get(name)?.[0] ?? '#000000'
-  expect(papers.filter((paper) => contrast(light('muted'), light(paper)) < 4.5)).toEqual([])
 })
