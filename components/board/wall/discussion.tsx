@@ -20,10 +20,19 @@ import { DiscussedNote } from './discussed-note.tsx'
 import { RaisedHands } from './raised-hands.tsx'
 import { ThumbVote, ThumbVoteCard } from './thumb-vote.tsx'
 import { WallTitle } from './title.tsx'
-import { ColumnHeading, DiscussedColumn, ToDiscussColumn } from './topic-columns.tsx'
+import {
+  ColumnHeading,
+  DiscussedColumn,
+  ToDiscussColumn,
+  useDiscussedTopics,
+  useWaitingTopics,
+} from './topic-columns.tsx'
 import { useBoardViewWithNotes } from './use-view-with-notes.ts'
 
-/** The wall during the discussion: To discuss, Discussing and Discussed. A thumb vote replaces them while people can tap. */
+/**
+ * The wall during the discussion: To discuss, Discussing and Discussed, without an empty column. A thumb vote replaces
+ * them while people can tap.
+ */
 export function DiscussionWall({ event, join }: { event: MeetingEnd; join: ReactNode }): ReactNode {
   const current = useBoard(({ view }) => view.current)
   const title = useBoard(({ view, index }) => index.topics.get(view.current?.topicId ?? '')?.title ?? '')
@@ -31,24 +40,33 @@ export function DiscussionWall({ event, join }: { event: MeetingEnd; join: React
   const previous = useBoard(previousTopicOf)
   const notes = useBoardViewWithNotes()
   const isTapping = useBoard(({ view }) => acceptsTaps(round, view))
+  const hasWaiting = useWaitingTopics().length > 0
+  const discussed = useDiscussedTopics()
   if (round && isTapping) return <ThumbVote round={round} title={title} />
 
   const lines = notes && !notes.notesWithheld ? notes.lines : null
   const ended = previous?.hidden ? undefined : previous
+  const pile = current ? discussed : discussed.filter(({ id }) => id !== ended?.id)
+  const hasPile = pile.length > 0
   return (
     <div className="wall-body wall-discussion">
-      <div className="wall-side">
-        <ToDiscussColumn event={event} compact={join !== null} />
-        {join}
-      </div>
+      {hasWaiting ? (
+        <div className="wall-side">
+          <ToDiscussColumn event={event} isOnlyColumn={!hasPile} hasQrCode={join !== null} />
+          {join}
+        </div>
+      ) : null}
       {current ? (
         <CurrentTopicOnWall current={current} title={title} />
       ) : (
         <BetweenTopicsOnWall ended={ended} lines={lines ?? []} />
       )}
-      <div className="wall-side">
-        <DiscussedColumn lines={lines} endedId={ended?.id} isEndedInMiddle={!current} />
-      </div>
+      {hasPile || (join && !hasWaiting) ? (
+        <div className="wall-side">
+          {hasPile ? <DiscussedColumn topics={pile} lines={lines} endedId={ended?.id} /> : null}
+          {hasWaiting ? null : join}
+        </div>
+      ) : null}
     </div>
   )
 }

@@ -104,5 +104,6 @@ export function Wall({ event: first, address, table: asked, action }: Props): Re
 }
 
 function WallTimeOfDay({ offsets }: { offsets: ZoneOffsets }): ReactNode {
-  return <time>{formatLocalTime(localTimeBy(offsets, new Date(useCurrentMinute())), useHourCycle())}</time>
+  const time = formatLocalTime(localTimeBy(offsets, new Date(useCurrentMinute())), useHourCycle())
+  return <span className="text-ink">{t('Now {time}', { time })}</span>
 }

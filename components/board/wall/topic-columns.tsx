@@ -19,8 +19,9 @@ import { TopicNote } from './topic-note.tsx'
 
 /** How many topics are listed beside the timer, at a size that is readable from the back of the room. */
 const maxTopics = 4
-const maxTopicsWithQrCode = 3
 const maxTopicsWithTakeaways = 3
+/** A column that has the other one's room is wider, so its titles take fewer lines. */
+const maxTopicsInOnlyColumn = 6
 /** Discussed topics that don't fit are drawn as thin strips under the pile, at most this many. */
 const maxEdges = 8
 
@@ -32,9 +33,16 @@ export function ColumnHeading({ title, count }: { title: string; count?: number 
   )
 }
 
-/** The next topics. On a table's wall, they are that table's queue. If `compact`, it leaves room for the QR code. */
-export function ToDiscussColumn({ event, compact }: { event: MeetingEnd; compact: boolean }): ReactNode {
-  const waiting = useBoard(({ view }) => topicsLeftToDiscussOf(view).filter((one) => !one.elsewhere), haveSameItems)
+/** The next topics. On a table's wall, they are that table's queue. */
+export function useWaitingTopics(): TopicView[] {
+  return useBoard(({ view }) => topicsLeftToDiscussOf(view).filter((one) => !one.elsewhere), haveSameItems)
+}
+
+type ToDiscussProps = { event: MeetingEnd; isOnlyColumn: boolean; hasQrCode: boolean }
+
+export function ToDiscussColumn({ event, isOnlyColumn, hasQrCode }: ToDiscussProps): ReactNode {
+  const waiting = useWaitingTopics()
+  const places = isOnlyColumn ? maxTopicsInOnlyColumn : maxTopics
   const fits = useTopicsThatFitBeforeEnd(useEventEnd(event))?.fits.length ?? waiting.length
   const remarks = [
     waiting.some(({ placed }) => placed) && t('In the moderator’s order.'),
@@ -43,7 +51,7 @@ export function ToDiscussColumn({ event, compact }: { event: MeetingEnd; compact
   ].filter(Boolean)
   return (
     <AutoFitPages heading={<ColumnHeading title={t('To discuss')} count={waiting.length} />} className="wall-list">
-      <TopicPile topics={waiting} listed={compact ? maxTopicsWithQrCode : maxTopics}>
+      <TopicPile topics={waiting} listed={hasQrCode ? places - 1 : places}>
         {({ id }) => <TopicNote key={id} id={id} />}
       </TopicPile>
       {remarks.length > 0 ? <p className="wall-hint">{remarks.join(' ')}</p> : null}
@@ -61,20 +69,24 @@ export function discussedTopicsOf(view: BoardView, table?: number): TopicView[] 
   )
 }
 
+/** The latest comes first. */
+export function useDiscussedTopics(): TopicView[] {
+  return useBoard(({ view, table }) => discussedTopicsOf(view, table ?? undefined).reverse(), haveSameItems)
+}
+
 type DiscussedProps = {
+  /** The discussed topics, without the one in the middle of the wall. */
+  topics: readonly TopicView[]
   /** Null if this wall may not read the notes. It can't tell when the question is answered, so it asks for a minute. */
   lines: readonly LineView[] | null
   /** The topic that ended last. Only this one asks for its takeaway. */
   endedId: Id | undefined
-  /** Leaves that topic out, since it is in the middle of the wall. */
-  isEndedInMiddle: boolean
 }
 
 /** The pile of discussed topics with their takeaways, the latest on top. */
-export function DiscussedColumn({ lines, endedId, isEndedInMiddle }: DiscussedProps): ReactNode {
-  const all = useBoard(({ view, table }) => discussedTopicsOf(view, table ?? undefined).reverse(), haveSameItems)
+export function DiscussedColumn({ topics, lines, endedId }: DiscussedProps): ReactNode {
+  const all = useDiscussedTopics()
   const isPastFirstMinute = useTimeHasCome(useBoard(({ view }) => firstMinuteEndOf(view.current)))
-  const topics = isEndedInMiddle ? all.filter(({ id }) => id !== endedId) : all
   return (
     <AutoFitPages heading={<ColumnHeading title={t('Discussed')} count={all.length} />} className="wall-list">
       <TopicPile topics={topics} listed={lines ? maxTopicsWithTakeaways : maxTopics}>

@@ -70,6 +70,8 @@ function everyState(room: ReturnType<typeof wallBoards>): Record<string, Board> 
     'between topics': room.moderate(room.voting(usual), { type: 'set-phase', phase: 'discussing' }),
     discussing: room.noted(talking, ['Rehearse it on a Tuesday morning', 'Tell support first']),
     'longest discussion': room.noted(talkingLong, [longNote, longNote]),
+    'only topic': room.discussing(room.collecting(longestTitles.slice(0, 1))),
+    'last topic': room.noted(pile(room.discussing(room.collecting(longest.slice(0, 9)))), Array(7).fill(longNote)),
     'just discussed': finish(talking),
     'just discussed, longest topics': finish(pile(talkingLong)),
     'longest answer': room.noted(finish(talkingLong), [longNote]),

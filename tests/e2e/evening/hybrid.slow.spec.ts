@@ -212,7 +212,7 @@ async function runOverWithRealThumbs() {
   await evening.clock.stopAt(tonight('19:45'))
   await ana.send({ type: 'add-line', topicId, kind: 'decision', text: decision })
   for (const screen of [wall, mia.phone, wanda.phone]) await expectToSee(screen, 'Show your thumb')
-  await expectToSee(wall, 'To discuss')
+  await expectToSee(wall, 'Discussing')
   await keepScreen(wall, 'hybrid 07a wall asks for real thumbs')
   await keepScreen(mia.phone, 'hybrid 07b moderator is offered real thumbs')
   await untilSaved(mia.phone, () => tap(mia.phone, 'Use real thumbs from now on'))

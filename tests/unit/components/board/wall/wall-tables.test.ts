@@ -69,8 +69,9 @@ it('keeps the topics while people vote, and asks them to choose a table', async 
 it('shows one table with its topic and QR code, and its own queue', async () => {
   const shown = await wall(threeTables, 2)
   expect(wordsOf(shown)).toMatch(/^Table 2 May/)
-  expect(wordsOf(shown)).toContain(`To discuss 6 ${queueOnPhones(threeTables, 2).slice(0, 3).join(' ')}`)
-  expect(wordsOf(shown)).toContain(`Discussing ${roomTopics[1]} 5:00 of 5 minutes Discussed 0`)
+  expect(wordsOf(shown)).toContain(`To discuss 6 ${queueOnPhones(threeTables, 2).slice(0, 5).join(' ')}`)
+  expect(wordsOf(shown)).toContain(`Discussing ${roomTopics[1]} 5:00 of 5 minutes`)
+  expect(shown).not.toContain('Discussed')
   expect(shown).toContain('aria-label="QR code of example.org/b/abc?table=2"')
 })
 
@@ -81,9 +82,10 @@ it('gives a table’s wall only to its own thumb vote', async () => {
 })
 
 it('names the next topic of an idle table, and says so if it is from another table’s queue', async () => {
-  expect(wordsOf(await wall(threeTables, 3))).toContain(`Up next ${queueOnPhones(threeTables, 3)[0]} Discussed`)
+  expect(wordsOf(await wall(threeTables, 3)).split('Up next ')[1]).toBe(queueOnPhones(threeTables, 3)[0])
   const few = room.moderate(room.split(room.collecting(['One']), 2), { type: 'set-phase', phase: 'discussing' })
-  expect(wordsOf(await wall(few, 2))).toMatch(/To discuss 0 .* Up next One From Table 1/)
+  expect(wordsOf(await wall(few, 2))).toContain('Up next One From Table 1')
+  expect(await wall(few, 2)).not.toContain('To discuss')
 })
 
 it('asks on a table’s wall about that table’s topic, and shows its takeaway', async () => {
@@ -98,8 +100,9 @@ it('asks on a table’s wall about that table’s topic, and shows its takeaway'
 it('counts the discussed topics of all tables beside the tiles, and only its own on a table’s wall', async () => {
   const finished = room.moderate(threeTables, { type: 'finish-topic', timeboxId: 'box-2' })
   expect(wordsOf(await wall(finished))).toContain('To discuss 18 Discussing 1 Discussed 1')
-  expect(wordsOf(await wall(finished, 2))).toContain('Discussed 1')
-  expect(wordsOf(await wall(finished, 1))).toContain('Discussed 0')
+  const goesOn = room.moderate(finished, { type: 'start-topic', topicId: 'topic-5', table: 2 })
+  expect(wordsOf(await wall(goesOn, 2))).toContain('Discussed 1')
+  expect(await wall(goesOn, 1)).not.toContain('Discussed')
 })
 
 it('calls tables by their names', async () => {

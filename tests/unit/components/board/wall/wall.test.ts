@@ -147,7 +147,7 @@ it('shows the result of a thumb vote, or that too few have voted', () => {
   expect(wordsOf(tooFew)).toContain(
     '3 more minutes? 3 More time 0 Either 0 Move on Show your thumb 3 of 17 voted by phone. The moderator decides',
   )
-  for (const shown of [movesOn, tooFew]) expect(wordsOf(shown)).toMatch(/To discuss .* Discussed 0$/)
+  for (const shown of [movesOn, tooFew]) expect(wordsOf(shown)).toMatch(/To discuss .* of 17 voted(?!.*Discussed)/)
   expect(tooFew).not.toMatch(/ won"|Vote on your phone/)
 })
 
@@ -241,9 +241,7 @@ function withNotesOnTea(board: Board): Board {
 }
 
 it('asks about the topic that just ended in the middle, and then shows its first visible takeaway', () => {
-  expect(wordsOf(wall(finishTea()))).toMatch(
-    /Just discussed Tea What should .* on your phone Up next Naps Discussed 1$/,
-  )
+  expect(wordsOf(wall(finishTea()))).toMatch(/Just discussed Tea What should .* on your phone Up next Naps$/)
   expect(wordsOf(wall(finishTea(), 2, { mode: 'online' }))).toContain('remember? One sentence, on the board')
   expect(wordsOf(wall(withNotesOnTea(finishTea())))).toContain('Just discussed Tea Sip 3 Up next Naps')
 })
@@ -251,8 +249,10 @@ it('asks about the topic that just ended in the middle, and then shows its first
 it('shows takeaways under Discussed, where only the latest topic asks', () => {
   const onNaps = startNaps(finishTea())
   expect(wordsOf(wall(onNaps))).toContain(`Discussed 1 Tea ${question}`)
-  expect(wordsOf(wall(withNotesOnTea(onNaps)))).toMatch(/Discussed 1 Tea Sip 3$/)
-  expect(wordsOf(wall(finishTea(onNaps)))).toMatch(/Just discussed Naps What should .* Discussed 2 Tea$/)
+  expect(wordsOf(wall(withNotesOnTea(onNaps)))).toMatch(/Discussed 1 Tea Sip 3 Join on your phone/)
+  expect(wordsOf(wall(finishTea(onNaps)))).toMatch(
+    /Just discussed Naps What should .* Discussed 2 Tea Join on your phone/,
+  )
   expect(wordsOf(wall(finishTea(onNaps)))).toContain('on your phone We’ve covered everything.')
   expect(wall(withNotesOnTea(discussingTea()))).not.toContain('Sip')
 })
@@ -264,12 +264,12 @@ it('asks until the next topic’s first minute is over, and shows no answer, if 
   const napsAfter = (ms: number) => wordsOf(wall(startNaps(answered), 2, {}, false, noon + ms))
   expect(napsAfter(seconds(59))).toContain(`Discussed 1 Tea ${question}`)
   expect(napsAfter(seconds(59))).not.toContain('Sip')
-  expect(napsAfter(seconds(60))).toMatch(/Discussed 1 Tea$/)
+  expect(napsAfter(seconds(60))).toMatch(/Discussed 1 Tea Join on your phone/)
 })
 
 it('does not ask about a hidden topic', () => {
   const hidden = act(withNotesOnTea(finishTea()), by('mo'), { type: 'hide', what: 'topic', targetId: 'tea' })
-  expect(wordsOf(wall(hidden))).toMatch(/Up next Naps Discussed 0$/)
+  expect(wordsOf(wall(hidden))).toMatch(/Up next Naps$/)
   expect(wall(hidden)).not.toMatch(/remember|Sip/)
 })
 
@@ -310,6 +310,25 @@ it('shows To discuss, Discussing and Discussed, with the latest topic on top of 
   )
 })
 
+it('hides an empty column, and lists more topics in the other one', () => {
+  const first = room.discussing(room.collecting([...'ABCDEFGH']))
+  expect(wordsOf(wall(first))).toMatch(/To discuss 7 (\w ){5}Join on your phone .* of 5 minutes$/)
+  const second = room.moderate(first, { type: 'finish-topic' }, { type: 'start-topic', topicId: 'topic-1' })
+  expect(wordsOf(wall(second))).toMatch(/To discuss 6 (\w ){3}Join on your phone .* Discussed 1 A /)
+
+  const last = wall(startNaps(finishTea()))
+  expect(last).not.toContain('To discuss')
+  expect(wordsOf(last)).toMatch(/Discussing Naps .* Discussed 1 Tea .* Join on your phone/)
+
+  const only = room.discussing(room.collecting(['A']))
+  expect(wall(only)).toContain('QR code')
+  expect(wall(only, 2, { mode: 'online' })).not.toContain('wall-side')
+})
+
+it('says which time is the event’s end, and which is the time of day', () => {
+  expect(wordsOf(wall(discussingTea()))).toMatch(/Event ends in 60 min · 1:00\sPM Now 12:00\sPM/)
+})
+
 it('leads with the link at an online event, and has no QR code and no word of phones', () => {
   const talking = room.discussing(room.collecting())
   for (const board of [room.split(room.collecting(), 2), talking, room.thumbs(talking, []), room.closed(talking)]) {
@@ -323,7 +342,7 @@ it('leads with the link at an online event, and has no QR code and no word of ph
 it('asks for real thumbs between its columns, and does the same after a vote without a tap', () => {
   const voting = room.thumbs(room.discussing(room.collecting(roomTopics, { realThumbs: true })), [])
   expect(wordsOf(wall(voting))).toMatch(
-    /To discuss .* 3 more minutes\? More time Either Move on Show your thumb The moderator decides Discussed 0$/,
+    /To discuss .* 3 more minutes\? More time Either Move on Show your thumb The moderator decides$/,
   )
 
   const untapped = room.counted(room.thumbs(room.discussing(room.collecting()), []))
