@@ -106,6 +106,7 @@ describe.each([
     [`# Unsubscribed\n## 2024\n${b}\n## 2025\n${c}\n# Active\n${a}`, 'out out in'],
     [`Unsubscribed:\nTo: ${a}, ${b}`, 'out out'],
     [`Unsubscribed:\n2024:\n${b}\n2025:\n${c}\nActive:\n${a}`, 'out out in'],
+    [`Ana: ${a}\nNo: ${b}\nNein: ${c}`, 'in ? ?'],
     [`Unsubscribed:\nMarch:\n${b}`, 'out'],
     [`Declined:\nGoing:\n${a}`, 'in'],
     [`Not coming\nAna - ${a}\nDi\nBo - ${b}`, 'out out'],
@@ -132,6 +133,7 @@ describe.each([
     [`Crew: ${a}, ${b}\nCc: ${c}`, '? ? in', 'Crew'],
     [`${a}\nMaybe:\n${b}`, 'in unconfirmed', 'Maybe'],
     [`Ana - maybe - ${a}\nBo - ${b}`, 'unconfirmed in', 'maybe'],
+    [`ana lima: ${a}\nCan’t be there: ${b}`, 'in ?', 'Can’t be there'],
     [`Members:\n${a}\n${b}`, 'in in', 'Members'],
     [`Ana - ${a} - +1 (555) 010-0100\nBo - ${b}`, 'in in', '+1 (555) 010-0100'],
     [`Ana - ${a} - 555-010-0100\nBo - ${b}`, 'in in', '555-010-0100'],
@@ -146,6 +148,12 @@ describe.each([
 
 it('still reads a “maybe” after an address for a program', async () => {
   expect(await statuses(`Ana - ${a} - maybe\nInvited: Bo <${b}>`)).toBe('unconfirmed unconfirmed')
+})
+
+it('names the person beside words that it ignores', async () => {
+  const { said } = await paste(`Ana - ${a} - 555-010-0100`, form)
+
+  expect(said).toEqual([expect.stringContaining(`We ignored “555-010-0100” beside ${a}.`)])
 })
 
 it('takes decisions about words and headings', async () => {

@@ -2,6 +2,7 @@ import { unescape as decode } from 'node:querystring'
 import { describePattern } from '#domains/events/recurrence/rules'
 import { formatLongDate } from '#domains/import/find-dates-and-times'
 import { picturePlaceholder } from '#domains/import/markdown/to-site-markdown'
+import { remarkMessageOf } from '#domains/import/people/remarks'
 import { countPeopleWithUnmappedStatus, type PersonEntry } from '#domains/import/people/rules'
 import type { ExportRow, Item, ItemKind, Problem, Verdict } from '#domains/import/planned-item-types'
 import { outcomes } from '#domains/import/planned-item-types'
@@ -42,7 +43,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   const applicable = plan.problems.filter((problem) => !compared.withdrawn?.has(problem))
   const aboutList = (compared.warnings ?? []).map((message): Problem => ({ file, line: null, message }))
   const aboutLines = (plan.people?.remarks ?? []).map(
-    ({ line, text }): Problem => ({ file, line, message: t('We didn’t import “{text}”.', { text }) }),
+    (remark): Problem => ({ file, line: remark.line, message: remarkMessageOf(remark) }),
   )
   const all = [...applicable, ...aboutList, ...aboutLines, ...(compared.problems ?? plan.exported?.remarks ?? [])]
   const problems = joinEqualRemarks(all)

@@ -1,6 +1,7 @@
 import { decodeWords } from 'postal-mime'
 import { labelOf } from './rules-pasted-lines.ts'
 import { statusInWords } from './rules-status-in-words.ts'
+import { yesOrNoIn } from './rules-status-keywords.ts'
 import {
   comparableAddress,
   isNameOf,
@@ -9,6 +10,7 @@ import {
   mayBeAddress,
   partSeparator,
   partsOf,
+  trimPunctuation,
   withPairedBrackets,
   word,
 } from './rules-words.ts'
@@ -29,6 +31,10 @@ const maxNameLength = 60
 /** Tells a person's name from the other words. The name is the text before the address, or else a name after it. */
 export function nameAndWordsOf({ before, address, after }: WrittenPerson, isAlone: boolean): NameAndWords {
   const back = withoutAddress(after, address)
+  const label = labelBeforeAddress(before)
+  // `No: bo@example.org`
+  if (label && yesOrNoIn(label) !== undefined) return { name: '', words: joinWords([label, back]) }
+
   const front = splitOffWords(withoutAddress(before, address).replace(fieldLabel, ''))
   const name = nameIn(front.name)
   if (!name) {
@@ -40,9 +46,18 @@ export function nameAndWordsOf({ before, address, after }: WrittenPerson, isAlon
   const isAsWritten = !isAlone && address.startsWith('<') && !front.words && !/[<:–—-]\s*$/.test(front.name)
   return {
     name: isAsWritten ? decoded(front.name).replace(/^[|/、\s]*["'‘]?|["'’]$/g, '') : name,
-    words: joinWords([front.words, back, name.length > maxNameLength ? name : '']),
+    words: joinWords([front.words, back, name.length > maxNameLength || isSentence(label, address) ? name : '']),
   }
 }
+
+/** The words before the colon in `Ana: ana@example.org`; empty if more stands before the address. */
+function labelBeforeAddress(before: string): string {
+  return labelOf(before) === before.trimEnd() ? trimPunctuation(before) : ''
+}
+
+/** `Can’t be there: bo@example.org` stays a name, but may be an answer too. */
+const isSentence = (label: string, address: string) =>
+  label.includes(' ') && !isWrittenLikeName(label) && !isNameOf(address, label) && !/e-?mail/i.test(label)
 
 /** Email programs repeat an address as its name or its link. */
 function withoutAddress(text: string, address: string): string {

@@ -1,10 +1,18 @@
 import type { Row } from '#domains/import/rules-table-rows'
 import { maxRows } from '#domains/import/view'
+import { t } from '#lib/translation/t'
 import { emailIn } from './person-entries.ts'
 import type { PersonEntry } from './rules.ts'
 
-/** A part of a list that is in no entry, and that the report quotes. */
-export type Remark = { line: number; text: string }
+/** A part of a list that is in no entry, and that the report quotes. `beside` is the address in whose line it stands. */
+export type Remark = { line: number; text: string; beside?: string }
+
+/** Naming the address shows that it is the words that were left out, and not the person. */
+export function remarkMessageOf({ text, beside }: Remark): string {
+  return beside
+    ? t('We ignored “{text}” beside {address}.', { text, address: beside })
+    : t('We ignored “{text}”.', { text })
+}
 
 // Unlike the readers, this looks for addresses anywhere in a cell, also inside links and quotation marks.
 const inAddress = '[^\\s<>()[\\],;:|"“”*/@]'

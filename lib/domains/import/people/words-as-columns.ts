@@ -63,7 +63,10 @@ export async function readWordsAsColumns(
     }
   }
 
-  const beside = listed.flatMap(({ line, words = '', label = '' }) => [label, words].map((text) => ({ line, text })))
+  const beside = listed.flatMap(({ line, address, words = '', label = '' }) => [
+    { line, text: label },
+    { line, text: words, beside: shorten(address, 100) },
+  ])
   const above = headings
     .filter(({ text }) => !mailLabel.test(text))
     .map(({ line, text }) => ({ line, text: trimPunctuation(text) }))
@@ -95,11 +98,11 @@ function noteOn(cell: string, forGuests: boolean): string {
   return t('Marked “{mark}”', { mark: shorten(status === 'unknown' ? cell : part) })
 }
 
-function remarksOn(all: readonly PastedLine[], columns: readonly StatusColumn[], { askAboutWords }: Options): Remark[] {
+function remarksOn(all: readonly Remark[], columns: readonly StatusColumn[], { askAboutWords }: Options): Remark[] {
   // A program's user sees no form with the values, so words that change nothing get a remark even if they are listed.
   const listed = columns.flatMap(({ values }) => values).filter(({ means }) => askAboutWords || means !== 'yes')
   const shown = new Set(listed.map(({ value }) => normalizeCellValue(value)))
   return all
     .filter(({ text }) => text && !shown.has(text.slice(0, maxStatusValueLength).toLowerCase()))
-    .map(({ line, text }) => ({ line, text: shorten(text, 300) }))
+    .map((remark) => ({ ...remark, text: shorten(remark.text, 300) }))
 }
