@@ -16,7 +16,13 @@ type Props = {
 export function DetailsMenu({ summary, summaryClass, className, children }: Props): ReactNode {
   const menu = useRef<HTMLDetailsElement>(null)
   const [open, setOpen] = useState(false)
-  useEffect(() => (open && menu.current ? closeWhenLeft(menu.current) : undefined), [open])
+  useEffect(() => {
+    if (!open || !menu.current) return
+
+    // At the bottom of the window, the menu would open out of sight.
+    menu.current.lastElementChild?.scrollIntoView({ block: 'nearest' })
+    return closeWhenLeft(menu.current)
+  }, [open])
 
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: these are clicks on its links and buttons, which keys also send

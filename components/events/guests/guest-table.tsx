@@ -64,7 +64,7 @@ export function GuestTable({
       aside={<GuestSortMenu eventId={eventId} listQuery={listQuery} />}
       empty={<p className="text-muted">{q ? t('No guest found. Try a part of the name.') : t('No one here.')}</p>}
       columns={[
-        { label: t('Name') },
+        { label: t('Name'), className: 'md:min-w-40' },
         ...(addresses ? [{ label: t('Email') }] : []),
         { label: t('Status') },
         ...(separate ? [{ label: t('Joins') }] : []),
@@ -95,7 +95,7 @@ export function GuestTable({
           </WithAvatar>,
           ...(addresses
             ? [
-                <span key="email" className="wrap-anywhere sm:inline-block md:min-w-[12rem]">
+                <span key="email" className="wrap-anywhere sm:inline-block lg:min-w-[12rem]">
                   {guest.email}
                 </span>,
               ]

@@ -1,7 +1,7 @@
 import { type Browser, expect, type Page } from '@playwright/test'
 import { type Language, offeredLanguages } from '#lib/language'
 import { paths } from '#lib/paths'
-import { test } from '#tests/e2e/support/browser'
+import { hydrated, test } from '#tests/e2e/support/browser'
 import { visit } from '#tests/pictures/state'
 import { knowSite } from '#tests/support/sites/known'
 import { OwnSite } from '#tests/support/sites/own-site'
@@ -121,13 +121,14 @@ test('the overview is short, and a date of a series is canceled from its menu', 
   await page.getByRole('link', { name: 'All dates of this series' }).click()
   const date = page.getByRole('table', { name: 'Upcoming dates' }).getByRole('row').nth(1)
   const cancel = date.getByRole('link', { name: 'Cancel event' })
+  await expect(date).toBeVisible()
+  await hydrated(page)
+  await page.setViewportSize({ width: 390, height: 340 })
+  await date.evaluate((row) => row.scrollIntoView({ block: 'end' }))
   await openRowMenu(date)
-  await expect(cancel).toBeVisible()
-  // The menu listens for keys from its next render on.
-  await expect(async () => {
-    await page.keyboard.press('Escape')
-    await expect(cancel).toBeHidden({ timeout: 500 })
-  }).toPass()
+  await expect(cancel).toBeInViewport({ ratio: 1 })
+  await page.keyboard.press('Escape')
+  await expect(cancel).toBeHidden()
   await expect(date.locator('summary')).toBeFocused()
   await openRowMenu(date)
   await cancel.click()
