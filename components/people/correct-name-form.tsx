@@ -17,7 +17,7 @@ export function CorrectNameForm({ id, name, action }: { id: string; name: string
       <TextInput
         {...field('name')}
         label={t('Name')}
-        hint={t('You can correct it until they sign in.')}
+        hint={t('You can correct it, since they haven’t used Sign in. Confirming an RSVP doesn’t count.')}
         autoComplete="off"
         required
         defaultValue={failure ? typed.name : name}

@@ -130,7 +130,13 @@ export default async function PersonPage({
       ) : null}
       <Section title={t('Name')}>
         <div className="grid gap-8">
-          {person?.hasSignedIn ? null : <CorrectNameForm key={name} id={id} name={name} action={correctName} />}
+          {person?.hasSignedIn ? (
+            <p className="text-muted">
+              {t('They have used Sign in, so only they can change their name, in Settings.')}
+            </p>
+          ) : (
+            <CorrectNameForm key={name} id={id} name={name} action={correctName} />
+          )}
           {person ? <HideNameForm person={person} changeName={changeName} /> : null}
         </div>
       </Section>

@@ -22,7 +22,11 @@ export async function correctPersonName(
     const owner = person ?? subscription
     if (!owner) return noSuchPerson()
     if (person?.hasSignedIn)
-      return fail('conflict', 'has-signed-in', t('They have signed in, so only they can change their name.'))
+      return fail(
+        'conflict',
+        'has-signed-in',
+        t('They have used Sign in, so only they can change their name, in Settings.'),
+      )
 
     await saveCorrectedName(tx, actor, owner, name)
     return ok(null)
