@@ -3,12 +3,13 @@ import { Client } from 'pg'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import type { ListedEvent } from '#tests/bench/site'
-import { narrow, savePicture, takeTop } from '#tests/pictures/save'
+import { narrow, takePart, takeTop } from '#tests/pictures/save'
 import { offersAndReport, whoIs } from '#tests/pictures/scenes'
 import { enter } from '#tests/pictures/shoot'
 import type { PictureSite } from '#tests/pictures/site'
 import { visit } from '#tests/pictures/state'
 import type { OwnSite } from '#tests/support/sites/own-site'
+import { openRowMenu } from '#tests/support/sites/site'
 
 const files = {
   '2022-11-10.md': '# Coffee chat, November 10, 2022\n\n## Retries\n\n- Add jitter.\n\n![Our board](board.png)',
@@ -23,18 +24,16 @@ export async function takeManualPictures(browser: Browser, { site, next }: Pictu
   if (!last) throw new Error('The sample community has no notes.')
   const context = await enter(browser, site.url, 'organizer')
   const page = await context.newPage()
-  await page.setViewportSize({ width: 1200, height: 1400 })
+  await page.setViewportSize({ width: narrow, height: 1400 })
   const taken: string[] = []
 
   await visit(page, paths.organizeEventCopy(next.id))
-  taken.push(await takeTop(page, 'event-form', 780))
+  taken.push(await takePart('event-form', fieldOf(page, 'Title'), fieldOf(page, 'Link to join')))
 
-  await page.setViewportSize({ width: narrow, height: 1400 })
-  taken.push(...(await takeEventPictures(page, next)))
+  taken.push(...(await takeEventPictures(page, next)), await takeInvitation(page, site))
 
   await visit(page, paths.organizeNotes(last.id))
-  await page.locator('.cm-editor').waitFor()
-  taken.push(await takeTop(page, 'notes-editor', 700))
+  taken.push(await takePart('notes-editor', fieldOf(page, 'Notes'), page.locator('.cm-line').nth(8)))
 
   await visit(page, paths.organizeImport())
   await page
@@ -43,17 +42,17 @@ export async function takeManualPictures(browser: Browser, { site, next }: Pictu
     .setInputFiles(
       Object.entries(files).map(([name, text]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })),
     )
-  await page.getByRole('heading', { name: /^We found/ }).waitFor()
-  taken.push(await takeTop(page, 'import', 700))
+  const remarks = page.locator('details', { hasText: 'Worth a look' }).last()
+  taken.push(await takePart('import', page.getByRole('heading', { name: /^We found/ }), remarks))
 
   await visit(page, paths.resources())
-  taken.push(await takeTop(page, 'library', 655))
+  taken.push(await takeTop(page, 'library', 400))
 
   await visit(page, paths.welcome())
-  taken.push(await takeTop(page, 'community', 620))
+  taken.push(await takePart('community', fieldOf(page, 'Language'), fieldOf(page, 'Your name')))
 
   await visit(page, paths.search('that paper somebody mentioned in spring'))
-  taken.push(await takeTop(page, 'search', 545))
+  taken.push(await takePart('search', page.locator('.search-pill'), page.locator('main li:has(mark)')))
 
   const { topics } = (await (await page.request.get('/api/topics')).json()) as { topics: { url: string }[] }
   await visit(page, topics[0]?.url ?? '')
@@ -62,7 +61,8 @@ export async function takeManualPictures(browser: Browser, { site, next }: Pictu
   await visit(page, paths.organizeImport())
   const exportFold = page.locator('details', { hasText: 'Download export' }).last()
   await exportFold.locator('summary').click()
-  taken.push(await savePicture('export', await exportFold.screenshot()))
+  await exportFold.evaluate((fold) => fold.scrollIntoView({ block: 'center' }))
+  taken.push(await takePart('export', exportFold))
 
   taken.push(...(await takePeoplePictures(page, site)))
 
@@ -78,38 +78,63 @@ async function takePeoplePictures(page: Page, site: OwnSite): Promise<string[]> 
 
   try {
     await visit(page, paths.organizeErase(await whoIs(db, 'member')))
-    const erase = await takeTop(page, 'erase', 560)
+    const erase = await takePart('erase', page.locator('main form'))
 
     await offersAndReport(db)
     await visit(page, paths.organizeOffers())
-    const offers = await takeTop(page, 'offers', 430)
+    const offers = await takePart('offers', page.getByRole('table'))
 
     await visit(page, paths.organizeReports())
-    return [erase, offers, await takeTop(page, 'reports', 700)]
+    return [erase, offers, await takePart('reports', page.locator('main .card'))]
   } finally {
     await db.end()
     await database.stop()
   }
 }
 
-async function takeEventPictures(page: Page, { id, seriesId }: PictureSite['next']): Promise<string[]> {
-  const taken: string[] = []
+const fieldOf = (page: Page, label: string) =>
+  page.locator('main .field', { has: page.locator('.field-label', { hasText: new RegExp(`^${label}`) }) })
 
-  for (const [name, address, height] of [
-    ['organize', paths.organize(), 805],
-    ['series', paths.organizeSeries(seriesId), 570],
-    ['roles', paths.organizeModerators(id), 595],
-    ['guests', paths.organizeGuests(id), 620],
-    ['invitation', paths.organizeAnnounce(id), 1300],
-  ] as const) {
-    await visit(page, address)
-    taken.push(await takeTop(page, name, height))
-  }
+async function takeEventPictures(page: Page, { id, seriesId }: PictureSite['next']): Promise<string[]> {
+  const button = (name: string) => page.getByRole('button', { name })
+
+  await visit(page, paths.organize())
+  const toDo = page.locator('section', { has: page.getByRole('heading', { name: 'To do' }) })
+  const organize = await takePart('organize', toDo)
+
+  await visit(page, paths.organizeSeries(seriesId))
+  await openRowMenu(page.getByRole('row').nth(1))
+  const series = await takePart(
+    'series',
+    page.getByRole('heading', { name: 'Upcoming dates' }),
+    page.getByRole('table'),
+  )
+
+  await visit(page, paths.organizeModerators(id))
+  const roles = await takePart('roles', fieldOf(page, 'Add by email'), button('Add person'))
+
+  await visit(page, paths.organizeGuests(id))
+  await openRowMenu(page.getByRole('row').nth(1))
+  const guests = await takePart('guests', page.getByText('Add a guest'), page.getByRole('row').nth(3))
 
   await visit(page, paths.organizeMessage(id, newId()))
-  await page.getByLabel('Subject').fill('Bring a question on Thursday')
-  const text = page.locator('textarea[name="markdown"]')
-  await text.fill('We start on time. If you have a topic, add it to the board before we meet.')
-  await text.blur()
-  return [...taken, await takeTop(page, 'message', 1080)]
+  const message = await takePart('message', page.getByText('Who gets it?'), button('Save and preview'))
+
+  return [organize, series, roles, guests, message]
+}
+
+/** The sample's last event is the one whose invitation isn't sent yet. */
+async function takeInvitation(page: Page, site: OwnSite): Promise<string> {
+  const [last] = await site.rows<{ id: string }>('SELECT id FROM "Event" ORDER BY "startsAt" DESC')
+  // Send stays at the bottom of the window.
+  await page.setViewportSize({ width: narrow, height: 880 })
+  await visit(page, paths.organizeAnnounce(last?.id ?? ''))
+  const file = await takePart(
+    'invitation',
+    page.getByText(/^You’re invited: /),
+    page.getByRole('button', { name: /^Send to/ }),
+  )
+  await page.setViewportSize({ width: narrow, height: 1400 })
+
+  return file
 }

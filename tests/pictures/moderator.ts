@@ -2,16 +2,20 @@ import type { Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { post, type Room } from '#tests/pictures/room'
-import { narrow, savePicture, takeTop } from '#tests/pictures/save'
+import { narrow, savePicture, takePart } from '#tests/pictures/save'
 import type { PictureSite } from '#tests/pictures/site'
 import { visit } from '#tests/pictures/state'
 
 // The manual's pictures of what a moderator sees.
 
-export async function takeBoard(moderator: Page, name: string, height: number): Promise<string> {
+async function reloadBoard(moderator: Page, height: number): Promise<void> {
   await moderator.setViewportSize({ width: narrow, height })
   await moderator.reload()
   await moderator.locator('.connection.on').waitFor({ state: 'attached' })
+}
+
+export async function takeBoard(moderator: Page, name: string, height: number): Promise<string> {
+  await reloadBoard(moderator, height)
   return savePicture(name, await moderator.screenshot({ animations: 'disabled' }))
 }
 
@@ -20,7 +24,9 @@ export async function takeDiscussion({ moderator, guests, read, send, skip }: Ro
   await send(guests.Jim, { type: 'add-line', topicId, kind: 'note', text: 'Start small, and measure first.' })
   await skip(40)
   await send(guests.Ada, { type: 'add-line', topicId, kind: 'action', text: 'Ada shares her team’s checklist.' })
-  return takeBoard(moderator, 'discussion', 1015)
+  await reloadBoard(moderator, 1015)
+  const notes = moderator.getByRole('heading', { name: /^Notes/ })
+  return takePart('discussion', notes, moderator.getByRole('button', { name: 'Next topic' }))
 }
 
 export async function takeClosingRound({ moderator, guests, send, skip }: Room): Promise<string> {
@@ -28,12 +34,16 @@ export async function takeClosingRound({ moderator, guests, send, skip }: Room):
   await send(guests.Ada, { type: 'set-takeaway', text: 'Give every retry the same key.' })
   await skip(60)
   await send(guests.Jim, { type: 'set-takeaway', text: 'Delete the alerts that no one acts on.' })
-  return takeBoard(moderator, 'closing-round', 860)
+  return takeBoard(moderator, 'closing-round', 640)
 }
 
 export async function takeCheckIn(moderator: Page, { next }: PictureSite): Promise<string> {
   await visit(moderator, paths.organizeDoor(next.id))
-  const file = await takeTop(moderator, 'check-in', 578)
+  const file = await takePart(
+    'check-in',
+    moderator.getByText(/^0 of \d+ here/),
+    moderator.getByRole('button', { name: /^Check in / }).nth(1),
+  )
   await visit(moderator, paths.board(next.slug))
   return file
 }

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import sharp from 'sharp'
 import { root } from '#lib/cli/command/data-folder'
 
@@ -20,4 +20,15 @@ export async function takeTop(page: Page, name: string, maxHeight: number): Prom
   const main = await page.locator('main').boundingBox()
   if (!main) throw new Error(`The page for ${name} has no content.`)
   return savePicture(name, await page.screenshot({ clip: { ...main, height: Math.min(main.height, maxHeight) } }))
+}
+
+/** Takes the page from the top of `first` to the bottom of `last`, so that a picture shows only the control that it is about. */
+export async function takePart(name: string, first: Locator, last = first): Promise<string> {
+  const page = first.page()
+  const [top, bottom] = [await first.first().boundingBox(), await last.first().boundingBox()]
+  if (!top || !bottom) throw new Error(`The page for ${name} lacks its control.`)
+
+  const margin = 10
+  const clip = { x: 0, y: top.y - margin, width: narrow, height: bottom.y + bottom.height - top.y + 2 * margin }
+  return savePicture(name, await page.screenshot({ clip, animations: 'disabled' }))
 }

@@ -58,7 +58,7 @@ async function takeRsvpCode(page: Page, slug: string): Promise<string> {
 async function takeMeetingPictures(browser: Browser, sample: PictureSite): Promise<string[]> {
   const room = await openRoom(browser, sample)
   const votingFrames = await takeVotingFrames(room)
-  const voting = await takeBoard(room.moderator, 'voting', 720)
+  const voting = await takeBoard(room.moderator, 'voting', 530)
   const board = join(folder, 'board.gif')
   await writeFile(board, await encodeGif([...votingFrames, ...(await takeDiscussionFrames(room))]))
 
@@ -87,7 +87,7 @@ async function takeWallPicture(wall: Page, name: string): Promise<string> {
 }
 
 async function takePhonePicture(guest: Page): Promise<string> {
-  await guest.setViewportSize({ width: 390, height: 750 })
+  await guest.setViewportSize({ width: 390, height: 640 })
   await guest.reload()
   await guest.locator('.connection.on').waitFor({ state: 'attached' })
   return savePicture('phone', await guest.screenshot())
