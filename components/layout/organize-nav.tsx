@@ -6,6 +6,7 @@ import { NavLink } from '#components/ui/nav-link.tsx'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { type HelpSubject, helpSections } from './help-sections.ts'
 
 /** The sections of the organizer area ("Organize"), each with its pages. A section links to its first page. */
 const sections = perLanguage(
@@ -56,11 +57,14 @@ export type EventPageKey = 'overview' | 'guests' | 'door' | 'moderators' | 'mess
 
 type OrganizePage = { key: string; label: string; href: string; onlyWhenActive?: true }
 
-/** The navigation of the organizer area. Subpages, such as one person's page, pass their parent page as `active`. */
-export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode {
+/**
+ * The navigation of the organizer area. Subpages, such as one person's page, pass their parent page as `active`, and
+ * `help` if the manual has a section for them.
+ */
+export function OrganizeNav({ active, help = active }: { active: OrganizePageKey; help?: HelpSubject }): ReactNode {
   const { name, pages } = sectionOf(active)
   return (
-    <Navigation>
+    <Navigation help={help}>
       <SectionLinks open={name}>
         {pages.length > 1 ? <PageLinks label={name} pages={pages} active={active} /> : null}
       </SectionLinks>
@@ -68,10 +72,10 @@ export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode 
   )
 }
 
-type EventNavProps = { event: { id: string; slug: string }; active: EventPageKey; edits: boolean }
+type EventNavProps = { event: { id: string; slug: string }; active: EventPageKey; edits: boolean; help?: HelpSubject }
 
 /** The navigation on an event's organizer pages. Moderators see only the pages that they may open. */
-export function EventNav({ event: { id, slug }, active, edits }: EventNavProps): ReactNode {
+export function EventNav({ event: { id, slug }, active, edits, help = active }: EventNavProps): ReactNode {
   const pages = [
     { key: 'overview', label: t('Overview'), href: paths.organizeEvent(id) },
     { key: 'guests', label: t('Guests'), href: paths.organizeGuests(id) },
@@ -83,10 +87,15 @@ export function EventNav({ event: { id, slug }, active, edits }: EventNavProps):
     { key: 'board', label: t('Board'), href: paths.board(slug) },
   ]
   const links = <PageLinks label={t('This event')} pages={pages} active={active} />
-  if (!edits) return <Navigation className="organize-nav-moderator">{links}</Navigation>
+  if (!edits)
+    return (
+      <Navigation help={help === 'overview' ? 'moderators-overview' : help} className="organize-nav-moderator">
+        {links}
+      </Navigation>
+    )
 
   return (
-    <Navigation className="organize-nav-event">
+    <Navigation help={help} className="organize-nav-event">
       <SectionLinks open={sectionOf('events').name} leadsBack>
         {links}
       </SectionLinks>
@@ -94,16 +103,18 @@ export function EventNav({ event: { id, slug }, active, edits }: EventNavProps):
   )
 }
 
-/** `children`, and then Help. */
-function Navigation({ className, children }: { className?: string; children: ReactNode }): ReactNode {
+type NavigationProps = { help: HelpSubject; className?: string; children: ReactNode }
+
+/** `children`, and then Help. It opens in a new tab, so that nothing typed is lost. */
+function Navigation({ help, className, children }: NavigationProps): ReactNode {
   return (
     <div className="organize-side">
       <nav aria-label={t('Organize')} className={cx('organize-nav', className)}>
         {children}
-        <NavLink href={paths.help()} className="organize-help">
+        <a href={helpSections[help]} target="_blank" rel="noopener" className="nav-link organize-help">
           <Icon of={CircleHelp} size={18} />
           {t('Help')}
-        </NavLink>
+        </a>
       </nav>
     </div>
   )

@@ -1,33 +1,26 @@
 import type { ReactNode } from 'react'
-import { cx } from '#components/ui/cx.ts'
 import type { TableOfContentsItems } from '#domains/resources/library/view-library-page'
 import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
 
-/** The table of contents: beside the text on wide screens, otherwise collapsed above it. Works without JavaScript. */
-export function EntryTableOfContents({ contents }: { contents: TableOfContentsItems }): ReactNode {
-  if (contents.length < 2) return null
-  return (
-    <>
-      <CollapsedContents contents={contents} className="entry-contents-fold" />
-      <nav aria-label={t('Contents')} className="entry-contents">
-        <p className="eyebrow mb-3">{t('Contents')}</p>
-        <ContentsList contents={contents} />
-      </nav>
-    </>
-  )
-}
-
 type ListProps = { contents: TableOfContentsItems; lang?: string }
 
-export function CollapsedContents({ className, ...list }: ListProps & { className: string }): ReactNode {
+/** The table of contents: beside the text on wide screens, otherwise collapsed above it. Works without JavaScript. */
+export function EntryTableOfContents(list: ListProps): ReactNode {
+  if (list.contents.length < 2) return null
   return (
-    <details className={cx('fold', className)}>
-      <summary>{t('Contents')}</summary>
-      <nav aria-label={t('Contents, collapsed')}>
+    <>
+      <details className="fold entry-contents-fold">
+        <summary>{t('Contents')}</summary>
+        <nav aria-label={t('Contents, collapsed')}>
+          <ContentsList {...list} />
+        </nav>
+      </details>
+      <nav aria-label={t('Contents')} className="entry-contents">
+        <p className="eyebrow mb-3">{t('Contents')}</p>
         <ContentsList {...list} />
       </nav>
-    </details>
+    </>
   )
 }
 

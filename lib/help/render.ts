@@ -13,9 +13,6 @@ import { readManualPicture } from './files.ts'
 // Only for the manual: it drops raw HTML, but doesn't sanitize. Users' texts go through lib/markdown.
 const processor = unified().use(remarkParse).use(remarkGfm).use(remarkRehype)
 
-/** In CSS pixels. A picture of a phone would otherwise be twice as tall as a laptop's screen. */
-const maxPictureHeight = 640
-
 type Heading = { id: string; text: string }
 
 export type HelpPage = { title: Heading; contents: (Heading & { parts: Heading[] })[]; tree: Root }
@@ -38,7 +35,7 @@ export function renderHelpPage(text: string, folder: string): HelpPage {
   return { title: title ? headingOf(title) : { id: '', text: '' }, contents: contentsOf(tree), tree }
 }
 
-function elementsIn(parent: Root | Element): Element[] {
+export function elementsIn(parent: Root | Element): Element[] {
   return parent.children.flatMap((node) => (node.type === 'element' ? [node, ...elementsIn(node)] : []))
 }
 
@@ -73,9 +70,7 @@ function rewriteLink(link: Element, folder: string): void {
 function rewritePicture(image: Element): void {
   const name = posix.basename(String(image.properties.src))
   const src = paths.helpPicture(name)
-  const picture = readManualPicture(name)
-  const height = picture && Math.min(picture.height, maxPictureHeight)
-  const width = height && Math.round((picture.width * height) / picture.height)
+  const { width, height } = readManualPicture(name) ?? {}
   const alt = String(image.properties.alt)
 
   Object.assign(image, h('a', { href: src }, h('img', { src, alt, width, height, loading: 'lazy' })))

@@ -1,12 +1,13 @@
 import { globSync } from 'node:fs'
 import { DomUtils, parseDocument } from 'htmlparser2'
 import { expect, onTestFinished, test } from 'vitest'
+import { helpSections } from '#components/layout/help-sections.ts'
 import { newProgram } from '#tests/site/support/shared-site'
 
-test('Help leads to every page of the manual, and each link, anchor and picture is there', async () => {
+test('Help leads to every page of the manual, and each link, anchor and picture is there, also those of Organize', async () => {
   const request = await newProgram()
   onTestFinished(() => request.dispose())
-  const addresses = new Set(['/help'])
+  const addresses = new Set(['/help', '/help?q=waitlist', ...Object.values(helpSections)])
   const idsByPath = new Map<string, string[]>()
 
   /** Adds what a page refers to, and returns its ids. */

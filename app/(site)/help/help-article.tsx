@@ -1,13 +1,14 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { Page, PageHeader } from '#components/layout/page.tsx'
-import { CollapsedContents } from '#components/resources/table-of-contents.tsx'
+import { Page } from '#components/layout/page.tsx'
+import { EntryTableOfContents } from '#components/resources/table-of-contents.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import type { HelpPage } from '#lib/help/render'
 import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { HelpSearchField } from './help-search.tsx'
 
 const isEnglishSite = () => siteLanguage().startsWith('en')
 
@@ -17,30 +18,31 @@ export const helpMetadata = (title: string): Metadata => ({
   robots: { index: false },
 })
 
-export function HelpArticle({ page, isIndex = false }: { page: HelpPage; isIndex?: boolean }): ReactNode {
-  const { title, contents, tree } = page
+export function EnglishOnlyNote(): ReactNode {
+  return isEnglishSite() ? null : <p className="w-full text-muted">{t('Help is only available in English.')}</p>
+}
 
+export function HelpArticle({ page: { title, contents, tree } }: { page: HelpPage }): ReactNode {
   return (
-    <Page width="text">
-      <PageHeader
-        kicker={isIndex ? null : <BackLink to={[[t('Help'), paths.help()]]} />}
-        title={
-          isIndex ? (
-            t('Help')
-          ) : (
-            <span id={title.id} lang="en">
-              {title.text}
-            </span>
-          )
-        }
-        lead={isEnglishSite() ? null : t('Help is only available in English.')}
-      />
-      {isIndex || contents.length < 2 ? null : (
-        <CollapsedContents contents={contents} lang="en" className="help-contents" />
-      )}
-      <article lang="en">
-        <Markdown tree={tree} shift={0} className="prose-help" />
-      </article>
+    <Page tight>
+      <header className="mb-4 flex flex-wrap items-center justify-between gap-3 sm:mb-8">
+        <div className="min-w-0 py-1.5">
+          <p className="text-muted">
+            <BackLink to={[[t('Help'), paths.help()]]} />
+          </p>
+          <h1 id={title.id} lang="en" className="heading-tight mt-2 scroll-mt-60 text-display wrap-anywhere">
+            {title.text}
+          </h1>
+        </div>
+        <HelpSearchField />
+        <EnglishOnlyNote />
+      </header>
+      <div className="entry-columns help-columns">
+        <EntryTableOfContents contents={contents} lang="en" />
+        <article lang="en" className="min-w-0">
+          <Markdown tree={tree} shift={0} className="prose-help" />
+        </article>
+      </div>
     </Page>
   )
 }

@@ -73,7 +73,7 @@ export const sitePages: Readonly<Record<string, Seen>> = {
   '(site)/go/page.tsx': { by: ['visitor'], at: () => [paths.named('Distributed systems')] },
   '(site)/next/page.tsx': { by: ['visitor'], at: () => ['/next'] },
   '(site)/conduct/page.tsx': { by: ['visitor'], at: () => [paths.conduct()] },
-  '(site)/help/page.tsx': { by: ['visitor'], at: () => [paths.help()] },
+  '(site)/help/page.tsx': { by: ['visitor'], at: () => [paths.help(), `${paths.help()}?q=waitlist`] },
   '(site)/help/[...page]/page.tsx': { by: ['visitor'], at: () => [paths.help('board')] },
   '(site)/privacy/page.tsx': { by: ['visitor'], at: () => [paths.privacy()] },
   '(site)/b/page.tsx': { by: ['visitor'], at: () => [paths.findBoard()] },

@@ -1,6 +1,6 @@
 import { toHtml } from 'hast-util-to-html'
 import { expect, it } from 'vitest'
-import { readManualPicture } from '#lib/help/files'
+import { listManualFiles, readManualFile, readManualPicture } from '#lib/help/files'
 import { getHelpPage } from '#lib/help/pages'
 import { renderHelpPage } from '#lib/help/render'
 
@@ -27,7 +27,7 @@ it('gives headings the anchors of GitHub, counting the title', () => {
 it('folds diagrams, sizes pictures and drops HTML', () => {
   expect(htmlOf('```mermaid\nflowchart\n```')).toMatch(/^<details.*<pre>.*flowchart/)
   expect(htmlOf('```sh\nls\n```')).toMatch(/^<pre>/)
-  expect(htmlOf('![A phone](pictures/phone.png)')).toMatch(/alt="A phone" width="\d{3}" height="640"/)
+  expect(htmlOf('![A phone](pictures/phone.png)')).toMatch(/alt="A phone" width="390" height="640"/)
   expect(htmlOf('<script>1</script>')).toBe('')
 })
 
@@ -35,3 +35,18 @@ it.each(['../README', '../docs/board', 'board.md', 'pictures', '*', '..', '../bo
   'has nothing at %s',
   (name) => expect([getHelpPage(name), readManualPicture(name)]).toEqual([null, null]),
 )
+
+it('has no picture that is taller than a phone’s screen, except those of a whole wide page', () => {
+  const tall = listManualFiles().filter((file) => {
+    const picture = readManualPicture(file.replace('pictures/', ''))
+    return picture && picture.height > 640 && picture.width < 1200
+  })
+
+  expect(tall).toEqual([])
+})
+
+it('has no table that cuts a rule into “if” and “then”', () => {
+  const pages = listManualFiles().filter((file) => file.endsWith('.md'))
+
+  expect(pages.filter((file) => /^\| if +\| then/im.test(String(readManualFile(file))))).toEqual([])
+})

@@ -61,7 +61,7 @@ export default async function SeriesPage({
 
   return (
     <Page className="group/organize">
-      <OrganizeNav active="events" />
+      <OrganizeNav active="events" help="series" />
       <SuccessNotice done={done} />
       <PageHeader
         kicker={t('Series')}

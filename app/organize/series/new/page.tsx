@@ -33,7 +33,7 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
   const privacy = await getPrivacyOfNewSeries(actor, repeated?.id)
   return (
     <Page>
-      <OrganizeNav active="events" />
+      <OrganizeNav active="events" help="new-series" />
       <PageHeader
         kicker={repeated ? t('Repeats {title}', { title: repeated.title }) : null}
         title={t('New series')}

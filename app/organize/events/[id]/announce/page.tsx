@@ -50,7 +50,7 @@ export default async function AnnouncePage({
 
   return (
     <Page width="organize" className="group/organize">
-      <EventNav event={event} active="messages" edits />
+      <EventNav event={event} active="messages" help="invitation" edits />
       <SuccessNotice done={(await searchParams).done} />
       <PageHeader
         kicker={t('Tell subscribers')}

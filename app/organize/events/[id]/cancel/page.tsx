@@ -29,7 +29,7 @@ export default async function CancelPage({ params }: PageProps<'/organize/events
     event.status === 'cancelled' ? t('This event is already canceled.') : possible.ok ? null : possible.failure.message
   return (
     <Page width="organize">
-      <EventNav event={event} active="overview" edits />
+      <EventNav event={event} active="overview" help="cancel" edits />
       <PageHeader kicker={t('Cancel event')} title={event.title} lead={<EventStatusLine event={event} now={now} />} />
       {refusal || !possible.ok ? (
         <Notice tone="warning" title={refusal}>

@@ -36,7 +36,7 @@ export default async function EditEntryPage({
     const today = localDateOf(new Date(), (await currentSite()).timeZone)
     return (
       <Page>
-        <OrganizeNav active="library" />
+        <OrganizeNav active="library" help="library-page" />
         <SuccessNotice done={done} />
         <PageHeader
           title={t('New page')}
@@ -60,7 +60,7 @@ export default async function EditEntryPage({
   const { title, status, slug } = entry.value
   return (
     <Page className="group/organize">
-      <OrganizeNav active="library" />
+      <OrganizeNav active="library" help="library-page" />
       <SuccessNotice done={done} />
       <PageHeader
         title={title}

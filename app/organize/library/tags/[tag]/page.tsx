@@ -28,7 +28,7 @@ export default async function EditTagPage({ params }: PageProps<'/organize/libra
 
   return (
     <Page>
-      <OrganizeNav active="library" />
+      <OrganizeNav active="library" help="tag" />
       <PageHeader
         kicker={t('Tag')}
         title={tag.name}

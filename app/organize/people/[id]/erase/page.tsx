@@ -22,7 +22,7 @@ export default async function ErasePage({ params }: PageProps<'/organize/people/
   const { name, email } = person.value
   return (
     <Page width="organize">
-      <OrganizeNav active="people" />
+      <OrganizeNav active="people" help="erase" />
       <PageHeader
         kicker={t('Erase their data')}
         title={name || t('No name yet')}

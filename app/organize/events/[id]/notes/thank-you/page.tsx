@@ -23,7 +23,7 @@ export default async function ThankYouPreviewPage({
   const { title, slug, mail } = preview.value
   return (
     <Page>
-      <EventNav event={{ id, slug }} active="notes" edits />
+      <EventNav event={{ id, slug }} active="notes" help="thank-you" edits />
       <PageHeader
         kicker={t('Thank-you')}
         title={title}

@@ -1,0 +1,90 @@
+import { setImmediate } from 'node:timers/promises'
+import type { Root, RootContent } from 'hast'
+import { textOf } from '#lib/markdown/excerpt'
+import { paths } from '#lib/paths'
+import { singleton } from '#lib/singleton'
+import { listManualFiles } from './files.ts'
+import { getHelpPage } from './pages.ts'
+import { elementsIn } from './render.ts'
+import { type FindableSection, HelpSearch } from './search.ts'
+import { type HelpSection, sectionsOf, splitAtHeadings } from './sections.ts'
+
+/** A page for organizers, as docs/README.md lists it. */
+export type OrganizersPage = { href: string; title: string; summary: string; tasks: HelpSection[] }
+
+/** What Help's first page shows, and its search. */
+export type HelpCatalog = {
+  organizersPages: OrganizersPage[]
+  /** What docs/README.md says before its first list. */
+  introduction: Root
+  /** Its lists for operators and developers. */
+  otherLists: { heading: string; tree: Root }[]
+  search: HelpSearch
+}
+
+const built = singleton<Promise<HelpCatalog>>('helpCatalog')
+
+/** Reads the whole manual at the first call, and keeps the result until the server stops. */
+export function getHelpCatalog(): Promise<HelpCatalog> {
+  built.value ??= buildCatalog().catch((error: unknown) => {
+    built.value = undefined
+    throw error
+  })
+
+  return built.value
+}
+
+async function buildCatalog(): Promise<HelpCatalog> {
+  const readme = getHelpPage('README')?.tree ?? rootOf([])
+  const [introduction, forOrganizers, ...others] = splitAtHeadings(readme, '')
+  const organizersPages = listedPagesOf(rootOf(forOrganizers?.nodes ?? []))
+  const search = new HelpSearch()
+
+  for (const name of pageNames()) {
+    // The thread that reads a page also answers votes, so they get a turn before each page.
+    await setImmediate()
+    const listed = organizersPages.find(({ href }) => href === paths.help(name))
+    const sections = findableSectionsOf(name, listed !== undefined)
+
+    search.add(sections)
+    listed?.tasks.push(...sections.filter(({ kind }) => kind === 'task'))
+  }
+
+  return {
+    organizersPages,
+    introduction: rootOf(introduction?.nodes ?? []),
+    otherLists: others.map(({ heading, nodes }) => ({ heading, tree: rootOf(nodes) })),
+    search,
+  }
+}
+
+const rootOf = (children: RootContent[]): Root => ({ type: 'root', children })
+
+function pageNames(): string[] {
+  return listManualFiles()
+    .filter((file) => file.endsWith('.md') && file !== 'README.md')
+    .map((file) => file.slice(0, -'.md'.length))
+}
+
+/** Reads a list whose items are “[Title](page.md): summary”. */
+function listedPagesOf(list: Root): OrganizersPage[] {
+  return elementsIn(list)
+    .filter(({ tagName }) => tagName === 'li')
+    .flatMap(({ children: [link, ...rest] }) => {
+      if (link?.type !== 'element') return []
+
+      const summary = rest.map(textOf).join('').replace(/^: /, '')
+      return { href: String(link.properties.href), title: textOf(link), summary, tasks: [] }
+    })
+}
+
+function findableSectionsOf(name: string, isForOrganizers: boolean): FindableSection[] {
+  const page = getHelpPage(name)
+  const kindOf = ({ hasSteps }: HelpSection) => {
+    if (!isForOrganizers) return 'other'
+    // Each of the common questions counts as a task.
+    return hasSteps || name === 'questions' ? 'task' : 'rule'
+  }
+
+  return page ? sectionsOf(name, page).map((section) => ({ ...section, kind: kindOf(section) })) : []
+}

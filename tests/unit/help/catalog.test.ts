@@ -1,0 +1,64 @@
+import { beforeAll, expect, it } from 'vitest'
+import { getHelpCatalog, type HelpCatalog } from '#lib/help/catalog'
+import { listManualFiles } from '#lib/help/files'
+
+let catalog: HelpCatalog
+/** How often other work got a turn while the catalog was built. */
+let turns = 0
+
+beforeAll(async () => {
+  const building = getHelpCatalog().then((built) => {
+    catalog = built
+  })
+  for (; !catalog; turns++) await Promise.race([building, new Promise(setImmediate)])
+}, 60_000)
+
+const firstThree = (typed: string) =>
+  catalog.search
+    .find(typed)
+    .slice(0, 3)
+    .map(({ href }) => href.replace('/help/', ''))
+
+it('reads the manual once, a page at a time', async () => {
+  expect(await getHelpCatalog()).toBe(catalog)
+  const pages = listManualFiles().filter((file) => file.endsWith('.md') && file !== 'README.md')
+  expect(turns).toBeGreaterThanOrEqual(pages.length)
+})
+
+it('takes the organizers’ tasks from the headings with steps', () => {
+  const tasks = catalog.organizersPages.flatMap((page) => page.tasks.map(({ heading }) => heading))
+
+  expect(tasks.slice(0, 3)).toEqual(['Create an event', 'Move or change an event', 'Cancel or remove an event'])
+  expect(tasks).toContain('Can I choose who comes?')
+  // A rule, a step of the tour, and an operator's task.
+  for (const heading of ['Waitlist', 'Moderate', 'Upgrades']) expect(tasks).not.toContain(heading)
+  expect(catalog.otherLists.map(({ heading }) => heading)).toEqual(['For operators', 'For developers'])
+})
+
+it.each([
+  ['cancel an event', 'events#cancel-or-remove-an-event'],
+  ['CANCELLED', 'events#cancel-or-remove-an-event'],
+  ['waitlist', 'guests#seat-someone-from-the-waitlist'],
+  ['waitlsit', 'guests#seat-someone-from-the-waitlist'],
+  ['hand over', 'breaks-and-handovers#hand-over'],
+  ['wrong name', 'guests#correct-a-name'],
+  ['How do I fix a typo in the notes?', 'notes#correct-published-notes'],
+  ['postpone', 'events#move-or-change-an-event'],
+  ['chath', 'notes#chatham-house-rule'],
+  ['smtp', 'mail-providers#sending'],
+])('answers “%s” with %s', (typed, section) => expect(firstThree(typed)[0]).toBe(section))
+
+it('puts a task before the rule about it', () => expect(firstThree('waitlist')[1]).toBe('guests#waitlist'))
+
+it('gives a section’s page, and an excerpt from the sentence with the word', () => {
+  expect(catalog.search.find('breakout')[0]).toEqual({
+    href: '/help/board#split-the-room',
+    heading: 'Split the room',
+    pageTitle: 'The board',
+    excerpt: expect.stringMatching(/^Count people online as a table, .{100,135}…$/),
+  })
+})
+
+it.each(['', 'the', '"*[', 'qqqqqq', '茶'])('finds nothing for “%s”', (typed) =>
+  expect(catalog.search.find(typed)).toEqual([]),
+)
