@@ -35,6 +35,7 @@ export const helpSections = {
   settings: paths.help('community', 'change-your-logo-color-and-words'),
   mail: paths.help('questions', 'a-guest-got-no-email'),
   integrations: paths.help('api', 'access-tokens'),
+  'import-people': paths.help('import', 'import-people'),
   import: paths.help('import', 'import'),
   audit: paths.help('privacy', 'what-is-stored'),
 }

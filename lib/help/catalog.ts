@@ -9,8 +9,10 @@ import { elementsIn } from './render.ts'
 import { type FindableSection, HelpSearch } from './search.ts'
 import { type HelpSection, sectionsOf, splitAtHeadings } from './sections.ts'
 
-/** A page for organizers, as docs/README.md lists it. */
-export type OrganizersPage = { href: string; title: string; summary: string; tasks: HelpSection[] }
+/** A page as docs/README.md lists it. */
+type ListedPage = { href: string; title: string; summary: string }
+
+export type OrganizersPage = ListedPage & { tasks: HelpSection[] }
 
 /** What Help's first page shows, and its search. */
 export type HelpCatalog = {
@@ -35,26 +37,38 @@ export function getHelpCatalog(): Promise<HelpCatalog> {
 }
 
 async function buildCatalog(): Promise<HelpCatalog> {
-  const readme = getHelpPage('README')?.tree ?? rootOf([])
-  const [introduction, forOrganizers, ...others] = splitAtHeadings(readme, '')
-  const organizersPages = listedPagesOf(rootOf(forOrganizers?.nodes ?? []))
+  const { listed, ...index } = readManualIndex()
   const search = new HelpSearch()
+  const tasksByPage = new Map<string, HelpSection[]>()
 
   for (const name of pageNames()) {
     // The thread that reads a page also answers votes, so they get a turn before each page.
     await setImmediate()
-    const listed = organizersPages.find(({ href }) => href === paths.help(name))
-    const sections = findableSectionsOf(name, listed !== undefined)
+    const href = paths.help(name)
+    const isForOrganizers = listed.some((page) => page.href === href)
+    const sections = findableSectionsOf(name, isForOrganizers)
 
     search.add(sections)
-    listed?.tasks.push(...sections.filter(({ kind }) => kind === 'task'))
+    tasksByPage.set(
+      href,
+      sections.filter(({ kind }) => kind === 'task'),
+    )
   }
 
+  const organizersPages = listed.map((page) => ({ ...page, tasks: tasksByPage.get(page.href) ?? [] }))
+  return { ...index, organizersPages, search }
+}
+
+/** Reads docs/README.md. `listed` are its pages for organizers. */
+function readManualIndex(): Pick<HelpCatalog, 'introduction' | 'otherLists'> & { listed: ListedPage[] } {
+  const [introduction, ...lists] = splitAtHeadings(getHelpPage('README')?.tree ?? rootOf([]), '')
+  const forOrganizers = lists.find(({ id }) => id === 'for-organizers')
+  const others = lists.filter((list) => list !== forOrganizers)
+
   return {
-    organizersPages,
     introduction: rootOf(introduction?.nodes ?? []),
+    listed: listedPagesOf(rootOf(forOrganizers?.nodes ?? [])),
     otherLists: others.map(({ heading, nodes }) => ({ heading, tree: rootOf(nodes) })),
-    search,
   }
 }
 
@@ -67,14 +81,14 @@ function pageNames(): string[] {
 }
 
 /** Reads a list whose items are “[Title](page.md): summary”. */
-function listedPagesOf(list: Root): OrganizersPage[] {
+function listedPagesOf(list: Root): ListedPage[] {
   return elementsIn(list)
     .filter(({ tagName }) => tagName === 'li')
     .flatMap(({ children: [link, ...rest] }) => {
       if (link?.type !== 'element') return []
 
       const summary = rest.map(textOf).join('').replace(/^: /, '')
-      return { href: String(link.properties.href), title: textOf(link), summary, tasks: [] }
+      return { href: String(link.properties.href), title: textOf(link), summary }
     })
 }
 

@@ -7,8 +7,6 @@ import type { HelpPage } from './render.ts'
 export type HelpSection = {
   href: string
   heading: string
-  /** The page's name, as in its address. */
-  page: string
   pageTitle: string
   text: string
   hasSteps: boolean
@@ -16,13 +14,12 @@ export type HelpSection = {
 
 type Part = { id: string; heading: string; nodes: RootContent[] }
 
-/** Leaves out a heading without text of its own, such as “Rules”. */
+/** `page` is the page's name, as in its address. Leaves out a heading without text of its own, such as “Rules”. */
 export function sectionsOf(page: string, { title, tree }: HelpPage): HelpSection[] {
   return splitAtHeadings(tree, title.text)
     .map(({ id, heading, nodes }) => ({
       href: paths.help(page, id),
       heading,
-      page,
       pageTitle: title.text,
       text: nodes.map(plainTextOf).join(' ').replace(/\s+/g, ' ').trim(),
       hasSteps: nodes.some((node) => node.type === 'element' && node.tagName === 'ol'),

@@ -123,12 +123,12 @@ async function takeEventPictures(page: Page, { id, seriesId }: PictureSite['next
   return [organize, series, roles, guests, message]
 }
 
-/** The sample's last event is the one whose invitation isn't sent yet. */
+/** The event furthest ahead has no invitation yet. */
 async function takeInvitation(page: Page, site: OwnSite): Promise<string> {
-  const [last] = await site.rows<{ id: string }>('SELECT id FROM "Event" ORDER BY "startsAt" DESC')
+  const [furthestAhead] = await site.rows<{ id: string }>('SELECT id FROM "Event" ORDER BY "startsAt" DESC')
   // Send stays at the bottom of the window.
   await page.setViewportSize({ width: narrow, height: 880 })
-  await visit(page, paths.organizeAnnounce(last?.id ?? ''))
+  await visit(page, paths.organizeAnnounce(furthestAhead?.id ?? ''))
   const file = await takePart(
     'invitation',
     page.getByText(/^You’re invited: /),

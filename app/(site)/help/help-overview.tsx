@@ -26,22 +26,20 @@ export function HelpOverview({ catalog }: { catalog: HelpCatalog }): ReactNode {
   )
 }
 
-/** A page without tasks below its title has its summary instead. */
+/** A page without tasks has its summary instead. */
 function PageCard({ href, title, summary, tasks }: OrganizersPage): ReactNode {
-  const belowTitle = tasks.filter((task) => task.href !== href)
-
   return (
     <Card as="section" className="card-small mb-4 break-inside-avoid">
       <h2 className="text-lead">
-        <TextLink href={href} className={belowTitle.length > 0 ? 'title-link' : undefined}>
+        <TextLink href={href} className={tasks.length > 0 ? 'title-link' : undefined}>
           {title}
         </TextLink>
       </h2>
-      {belowTitle.length === 0 ? (
+      {tasks.length === 0 ? (
         <p className="mt-1 text-fine text-muted first-letter:uppercase">{summary}</p>
       ) : (
         <ul className="mt-1">
-          {belowTitle.map((task) => (
+          {tasks.map((task) => (
             <li key={task.href}>
               <TextLink href={task.href} className="block py-1.5 not-hover:no-underline">
                 {task.heading}

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { ExportSection } from '#components/export/export-section.tsx'
 import { ImportForm } from '#components/import/import-form.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
+import { EventNav, OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { upcomingRsvpCloseOf } from '#domains/events/invitations/rules'
@@ -30,7 +30,7 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
   const { timeZone } = site
   return (
     <Page className="group/organize">
-      <OrganizeNav active={event ? 'events' : 'import'} />
+      {event ? <EventNav event={event} active="guests" help="import-people" edits /> : <OrganizeNav active="import" />}
       <PageHeader
         title={event ? t('Import guests') : t('Import and export')}
         lead={

@@ -28,7 +28,7 @@ it('reads the manual once, a page at a time', async () => {
 it('takes the organizers’ tasks from the headings with steps', () => {
   const tasks = catalog.organizersPages.flatMap((page) => page.tasks.map(({ heading }) => heading))
 
-  expect(tasks.slice(0, 3)).toEqual(['Create an event', 'Move or change an event', 'Cancel or remove an event'])
+  expect(tasks.slice(0, 3)).toEqual(['Create an event', 'Copy an event', 'Move or change an event'])
   expect(tasks).toContain('Can I choose who comes?')
   // A rule, a step of the tour, and an operator's task.
   for (const heading of ['Waitlist', 'Moderate', 'Upgrades']) expect(tasks).not.toContain(heading)
@@ -44,6 +44,10 @@ it.each([
   ['wrong name', 'guests#correct-a-name'],
   ['How do I fix a typo in the notes?', 'notes#correct-published-notes'],
   ['postpone', 'events#move-or-change-an-event'],
+  ['delete an event', 'events#cancel-or-remove-an-event'],
+  ['email those who came', 'emails#write-to-an-events-guests-afterward'],
+  ['waiting list', 'guests#seat-someone-from-the-waitlist'],
+  ['checkin', 'guests#check-in'],
   ['chath', 'notes#chatham-house-rule'],
   ['smtp', 'mail-providers#sending'],
 ])('answers “%s” with %s', (typed, section) => expect(firstThree(typed)[0]).toBe(section))

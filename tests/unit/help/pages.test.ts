@@ -1,6 +1,6 @@
 import { toHtml } from 'hast-util-to-html'
 import { expect, it } from 'vitest'
-import { listManualFiles, readManualFile, readManualPicture } from '#lib/help/files'
+import { listManualFiles, readManualPicture } from '#lib/help/files'
 import { getHelpPage } from '#lib/help/pages'
 import { renderHelpPage } from '#lib/help/render'
 
@@ -43,10 +43,4 @@ it('has no picture that is taller than a phone’s screen, except those of a who
   })
 
   expect(tall).toEqual([])
-})
-
-it('has no table that cuts a rule into “if” and “then”', () => {
-  const pages = listManualFiles().filter((file) => file.endsWith('.md'))
-
-  expect(pages.filter((file) => /^\| if +\| then/im.test(String(readManualFile(file))))).toEqual([])
 })

@@ -1,0 +1,43 @@
+// Not translated in this file: how Help's search reads words. The manual is in English.
+
+/** Words of a question that say nothing about its subject. */
+const fillerWords = new Set(
+  `a an and are at be by can do does for from how i if in is it its me my not of on or our s t that the their them to we
+  what when where why with you your`.split(/\s+/),
+)
+
+/** Other ways to type what the manual calls by one word. */
+const otherSpellings: [RegExp, string][] = [
+  [/\bwait(?:ing)?[ -]list/g, 'waitlist'],
+  [/\be-mail/g, 'email'],
+  [/\blog[ -]?(in|out)\b/g, 'sign $1'],
+]
+
+function wordsOf(text: string): string[] {
+  const withoutAccents = text.normalize('NFKD').replace(/\p{M}/gu, '')
+
+  return withoutAccents.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
+}
+
+export function typedWordsOf(typed: string): string[] {
+  return wordsOf(otherSpellings.reduce((text, [other, ours]) => text.replace(other, ours), typed.toLowerCase()))
+}
+
+/** “Check-in” is also found as “checkin”. */
+export function indexedWordsOf(text: string): string[] {
+  const hyphenated = text.match(/\p{L}+(?:-\p{L}+)+/gu) ?? []
+
+  return [...wordsOf(text), ...hyphenated.map((word) => wordsOf(word).join(''))]
+}
+
+/** Makes “canceled”, “cancelling” and “cancels” one term. Null for a filler word. */
+export function termOf(word: string): string | null {
+  if (fillerWords.has(word)) return null
+
+  const withoutEnding = word.replace(/(?<=.{3})(?:ing|ed|e)?s?$/, '')
+  return withoutDoubledLastLetter(withoutEnding)
+}
+
+const withoutDoubledLastLetter = (word: string) => word.replace(/(?<=..)(\p{L})\1$/u, '$1')
+
+export const termsOf = (text: string): string[] => indexedWordsOf(text).flatMap((word) => termOf(word) ?? [])
