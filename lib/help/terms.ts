@@ -2,13 +2,14 @@
 
 /** Words of a question that say nothing about its subject. */
 const fillerWords = new Set(
-  `a an and are at be by can do does for from how i if in is it its me my not of on or our s t that the their them to we
+  `a an and are at be by can didn do does doesn don for from how i if in is it its me my not of on or our s t that the their them to we
   what when where why with you your`.split(/\s+/),
 )
 
-/** Other ways to type what the manual calls by one word. */
-const otherSpellings: [RegExp, string][] = [
+/** Other ways to type what the manual has one wording for. */
+const otherWordings: [RegExp, string][] = [
   [/\bwait(?:ing)?[ -]list/g, 'waitlist'],
+  [/\b(?:did(?: not|n['’]?t) (?:get|receive)|never (?:got|received))\b/g, 'got no'],
   [/\be-mail/g, 'email'],
   [/\blog[ -]?(in|out)\b/g, 'sign $1'],
 ]
@@ -20,12 +21,12 @@ function wordsOf(text: string): string[] {
 }
 
 export function typedWordsOf(typed: string): string[] {
-  return wordsOf(otherSpellings.reduce((text, [other, ours]) => text.replace(other, ours), typed.toLowerCase()))
+  return wordsOf(otherWordings.reduce((text, [other, ours]) => text.replace(other, ours), typed.toLowerCase()))
 }
 
 /** “Check-in” is also found as “checkin”. */
 export function indexedWordsOf(text: string): string[] {
-  const hyphenated = text.match(/\p{L}+(?:-\p{L}+)+/gu) ?? []
+  const hyphenated = text.match(/[\p{L}-]+/gu)?.filter((word) => /\p{L}-\p{L}/u.test(word)) ?? []
 
   return [...wordsOf(text), ...hyphenated.map((word) => wordsOf(word).join(''))]
 }

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import type { HelpSubject } from '#components/layout/help-sections.ts'
 import { EventNav, type EventPageKey } from '#components/layout/organize-nav.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
@@ -29,7 +30,7 @@ export function OrganizeEventLayout({
 }): ReactNode {
   return (
     <Page className="group/organize">
-      {alone ? null : <EventNav event={event} active={room} edits={edits} />}
+      {alone ? null : <EventNav event={event} active={room} edits={edits} help={helpSubjectOf(room, event, now)} />}
       <SuccessNotice done={done} />
       {room === 'overview' ? null : (
         <header className="mb-4 grid gap-1 sm:mb-6 sm:gap-2">
@@ -44,4 +45,12 @@ export function OrganizeEventLayout({
       <div>{children}</div>
     </Page>
   )
+}
+
+/** On two pages, the fitting section of Help depends on the event. */
+function helpSubjectOf(page: EventPageKey, { status, overAt }: ManagedEvent, now: Date): HelpSubject {
+  if (page === 'overview' && status === 'cancelled') return 'cancel'
+  if (page === 'messages' && overAt <= now) return 'messages-afterward'
+
+  return page
 }

@@ -16,10 +16,10 @@ test('a visitor finds a task in Help, on a phone without JavaScript', async ({ p
   await expect(page.locator('main li:not(:has(a))')).toHaveCount(0)
 
   const field = page.getByRole('searchbox', { name: 'Search Help' })
-  await field.fill('<b>qqqqqq')
+  await field.fill('"><qqqqqq>')
   await field.press('Enter')
   await expect(page.getByText('Nothing found.')).toBeVisible()
-  await expect(field).toHaveValue('<b>qqqqqq')
+  await expect(field).toHaveValue('"><qqqqqq>')
 
   await field.fill('wrong name')
   await field.press('Enter')

@@ -48,6 +48,9 @@ it.each([
   ['email those who came', 'emails#write-to-an-events-guests-afterward'],
   ['waiting list', 'guests#seat-someone-from-the-waitlist'],
   ['checkin', 'guests#check-in'],
+  ['guest didn’t get the email', 'questions#a-guest-got-no-email'],
+  ['email not received', 'questions#a-guest-got-no-email'],
+  ['cancel my seat', 'questions#how-does-a-guest-change-or-cancel'],
   ['chath', 'notes#chatham-house-rule'],
   ['smtp', 'mail-providers#sending'],
 ])('answers “%s” with %s', (typed, section) => expect(firstThree(typed)[0]).toBe(section))

@@ -74,7 +74,14 @@ export default async function EditNotesPage({
   const isBeforeMeeting = notes !== null && new Date() < meetingOpensAt(event)
   return (
     <Page>
-      {managesEvent ? <EventNav event={event} active="notes" edits={mayEditEvents(actor)} /> : null}
+      {managesEvent ? (
+        <EventNav
+          event={event}
+          active="notes"
+          edits={mayEditEvents(actor)}
+          help={notes?.visibility === 'published' ? 'published-notes' : 'notes'}
+        />
+      ) : null}
       {confirmation ? <FlashMessage key={String(at)} title={confirmation} className="mb-8" /> : null}
       <PageHeader
         kicker={`${t('Notes')} · ${formatDay(new Date(event.startsAt), event.timeZone)}`}
