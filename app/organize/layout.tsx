@@ -31,7 +31,9 @@ function LocalMailNotice(): ReactNode {
           wideOnly: <span className="max-sm:hidden" />,
         })}{' '}
       </span>
-      <TextLink href={paths.localMail()}>{t('Local mailbox')}</TextLink>
+      <TextLink href={paths.localMail()} className="-my-0.5 inline-block py-0.5">
+        {t('Local mailbox')}
+      </TextLink>
     </aside>
   )
 }

@@ -6,7 +6,7 @@ const votesEach = 3
 
 /** How pages and emails word each number. */
 const wordings = {
-  subscribers: /(\d+) subscribers|^invited\n(\d+)/gm,
+  subscribers: /(\d+) subscribers|^invited\n(\d+)|(\d+) invited/gm,
   seats: /(\d+) RSVPs|had a seat\s+(\d+)/gi,
   going: /(\d+) (?:people |person )?going/g,
   here: /(\d+) here|People on this board:\s+(\d+)/g,
