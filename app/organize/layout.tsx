@@ -31,7 +31,7 @@ function LocalMailNotice(): ReactNode {
           wideOnly: <span className="max-sm:hidden" />,
         })}{' '}
       </span>
-      <TextLink href={paths.localMail()} className="-my-0.5 inline-block py-0.5">
+      <TextLink href={paths.localMail()} className="-my-0.5 inline-flex min-h-6 items-center">
         {t('Local mailbox')}
       </TextLink>
     </aside>
