@@ -10,7 +10,7 @@ import { type FindableSection, HelpSearch } from './search.ts'
 import { type HelpSection, sectionsOf, splitAtHeadings } from './sections.ts'
 
 /** A page as docs/README.md lists it. */
-type ListedPage = { href: string; title: string; summary: string }
+type ListedPage = { href: string; title: string }
 
 export type OrganizersPage = ListedPage & { tasks: HelpSection[] }
 
@@ -80,16 +80,10 @@ function pageNames(): string[] {
     .map((file) => file.slice(0, -'.md'.length))
 }
 
-/** Reads a list whose items are “[Title](page.md): summary”. */
 function listedPagesOf(list: Root): ListedPage[] {
   return elementsIn(list)
-    .filter(({ tagName }) => tagName === 'li')
-    .flatMap(({ children: [link, ...rest] }) => {
-      if (link?.type !== 'element') return []
-
-      const summary = rest.map(textOf).join('').replace(/^: /, '')
-      return { href: String(link.properties.href), title: textOf(link), summary }
-    })
+    .filter(({ tagName }) => tagName === 'a')
+    .map((link) => ({ href: String(link.properties.href), title: textOf(link) }))
 }
 
 function findableSectionsOf(name: string, isForOrganizers: boolean): FindableSection[] {

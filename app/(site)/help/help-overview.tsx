@@ -26,28 +26,23 @@ export function HelpOverview({ catalog }: { catalog: HelpCatalog }): ReactNode {
   )
 }
 
-/** A page without tasks has its summary instead. */
-function PageCard({ href, title, summary, tasks }: OrganizersPage): ReactNode {
+function PageCard({ href, title, tasks }: OrganizersPage): ReactNode {
   return (
     <Card as="section" className="card-small mb-4 break-inside-avoid">
       <h2 className="text-lead">
-        <TextLink href={href} className={tasks.length > 0 ? 'title-link' : undefined}>
+        <TextLink href={href} className="title-link">
           {title}
         </TextLink>
       </h2>
-      {tasks.length === 0 ? (
-        <p className="mt-1 text-fine text-muted first-letter:uppercase">{summary}</p>
-      ) : (
-        <ul className="mt-1">
-          {tasks.map((task) => (
-            <li key={task.href}>
-              <TextLink href={task.href} className="block py-1.5 not-hover:no-underline">
-                {task.heading}
-              </TextLink>
-            </li>
-          ))}
-        </ul>
-      )}
+      <ul className="mt-1">
+        {tasks.map((task) => (
+          <li key={task.href}>
+            <TextLink href={task.href} className="block py-1.5 not-hover:no-underline">
+              {task.heading}
+            </TextLink>
+          </li>
+        ))}
+      </ul>
     </Card>
   )
 }

@@ -30,6 +30,7 @@ it('takes the organizers’ tasks from the headings with steps', () => {
 
   expect(tasks.slice(0, 3)).toEqual(['Create an event', 'Copy an event', 'Move or change an event'])
   expect(tasks).toContain('Can I choose who comes?')
+  expect(catalog.organizersPages.filter((page) => page.tasks.length === 0)).toEqual([])
   // A rule, a step of the tour, and an operator's task.
   for (const heading of ['Waitlist', 'Moderate', 'Upgrades']) expect(tasks).not.toContain(heading)
   expect(catalog.otherLists.map(({ heading }) => heading)).toEqual(['For operators', 'For developers'])
