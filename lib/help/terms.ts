@@ -1,5 +1,7 @@
 // Not translated in this file: how Help's search reads words. The manual is in English.
 
+import { fold } from '#lib/text/unicode'
+
 /** Words of a question that say nothing about its subject. */
 const fillerWords = new Set(
   `a an and are at be by can didn do does doesn don for from how i if in is it its me my not of on or our s t that the their them to we
@@ -14,11 +16,7 @@ const otherWordings: [RegExp, string][] = [
   [/\blog[ -]?(in|out)\b/g, 'sign $1'],
 ]
 
-function wordsOf(text: string): string[] {
-  const withoutAccents = text.normalize('NFKD').replace(/\p{M}/gu, '')
-
-  return withoutAccents.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
-}
+const wordsOf = (text: string): string[] => fold(text).match(/[\p{L}\p{N}]+/gu) ?? []
 
 export function typedWordsOf(typed: string): string[] {
   return wordsOf(otherWordings.reduce((text, [other, ours]) => text.replace(other, ours), typed.toLowerCase()))
