@@ -10,6 +10,7 @@ import { formatLocalDay, formatLocalMonth } from '#lib/time/local-format'
 import { t, tIn } from '#lib/translation/t'
 import { IconListRow } from './icon-list-row.tsx'
 import type { IconKind } from './item-kind-icon.tsx'
+import { withEarlyMatch } from './shorten-excerpt.ts'
 
 const labels = perLanguage(
   (): Readonly<Record<string, string>> => ({
@@ -45,7 +46,7 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
         >
           {result.excerpt.length > 0 ? (
             <span className="line-clamp-2">
-              <HighlightedExcerpt parts={result.excerpt} />
+              <HighlightedExcerpt parts={withEarlyMatch(result.excerpt)} />
             </span>
           ) : null}
         </IconListRow>

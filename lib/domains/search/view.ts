@@ -27,10 +27,9 @@ export type FoundItem = {
   missing: string[]
 }
 
-/** The length of an excerpt, in characters. */
+/** The length of an excerpt, and how much of it comes before the first match, in characters. */
 const excerptLength = 200
-/** Less than a line on a phone, so that the first match is within the two lines that a result shows. */
-const charsBeforeMatch = 30
+const charsBeforeMatch = 60
 
 /** Where the searched words are in a text, in order. */
 export type Matcher = (text: string) => { index: number; length: number }[]

@@ -70,7 +70,7 @@ it('marks matches as text, around the first one', async () => {
   const text = found?.excerpt.map((part) => part.text).join('')
   expect(text).toMatch(/^… .*Then <b>Paxos<\/b> came & queries grew\. .* …$/)
   expect(found?.excerpt.filter(({ match }) => match).map((part) => part.text)).toEqual(['Paxos', 'queries'])
-  expect(found?.excerpt[0]?.text).toBe('… Long ago. Long ago. Then <b>')
+  expect(found?.excerpt[0]?.text).toBe(`… ${'Long ago. '.repeat(5)}Then <b>`)
 })
 
 it('updates the index in the transaction of a change, and rolls back with it', async () => {
