@@ -21,6 +21,7 @@ import { defaultSite } from '#domains/site/view-default-site'
 import { env } from '#lib/env'
 import { currentActor, currentTheme, renewCurrentSessionCookie } from '#lib/http/current-request'
 import { requireRequestContext } from '#lib/http/request-context'
+import { secondPressScript } from '#lib/http/second-press-script'
 import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { loadCatalog } from '#lib/translation/catalogs'
@@ -96,6 +97,10 @@ export default async function RootLayout({ children }: { children: ReactNode }):
         {membersOnly ? null : <FeedLinks />}
         <TimeZoneScript nonce={requireRequestContext().nonce} />
         <FullWidthInputScript nonce={requireRequestContext().nonce} />
+        {/* After the time zone's script, which changes what a form sends. */}
+        <script nonce={requireRequestContext().nonce} suppressHydrationWarning>
+          {secondPressScript()}
+        </script>
       </head>
       <body className="flex min-h-dvh flex-col">
         <BrowserTranslationGuard />

@@ -5,7 +5,12 @@ import type { SiteView } from '#domains/site/view'
 import type { Theme } from '#lib/http/color-themes'
 import { siteStylesheets } from '#lib/http/page-files'
 import type { ApiRequest } from '#lib/http/request-url-and-headers'
-import { hiddenFieldsHtml, htmlResponse, type SentForm } from '#lib/http/response/error-and-redirect-pages'
+import {
+  hiddenFieldsHtml,
+  htmlResponse,
+  type SentForm,
+  secondPressScriptHtml,
+} from '#lib/http/response/error-and-redirect-pages'
 import { themeOf } from '#lib/http/theme-cookie'
 import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
@@ -31,16 +36,17 @@ export async function oneMorePressPage(request: ApiRequest, form: SentForm, emai
   // Not translated: markup.
   const content = `<h1 class="heading-tight text-display wrap-anywhere">${escapeHtml(title)}</h1>
   <p class="mt-4 mb-8 text-lead text-balance text-muted">${escapeHtml(lead)}</p>
-  <form method="post" action="${escapeHtml(form.action)}" class="card card-act grid gap-5">
+  <form method="post" action="${escapeHtml(form.action)}" class="card card-act grid gap-5"${email ? ' data-sends-email' : ''}>
 ${hiddenFieldsHtml(form.values)}    ${address}
     <button class="${buttonClass({ wide: true })}">${escapeHtml(t('Send it now'))}</button>
-  </form>`
+  </form>
+  ${secondPressScriptHtml()}`
 
   const html = sitePageHtml(await getSite(), themeOf(request.headers.get('cookie')), title, content)
   return htmlResponse(html, new Headers(), 200)
 }
 
-/** The look of layout.tsx, without scripts or a menu. It shows only what a stranger sees of a site for members only. */
+/** The look of layout.tsx, without React or a menu. It shows only what a stranger sees of a site for members only. */
 function sitePageHtml({ name, accent, logoVersion }: SiteView, theme: Theme, title: string, content: string): string {
   const variables = Object.entries({ ...fontVariables, ...(accent && accentCssVariablesOf(accent)) })
   const style = variables.map((variable) => variable.join(':')).join(';')

@@ -23,7 +23,7 @@ export function EmailMyLinkButton({ slug, email, isOutsider, variant }: Props): 
     )
 
   return (
-    <form method="post" action={email ? paths.api.rsvpLink(slug) : paths.api.rememberedRsvpLink(slug)}>
+    <form method="post" action={email ? paths.api.rsvpLink(slug) : paths.api.rememberedRsvpLink(slug)} data-sends-email>
       {email ? <input type="hidden" name="email" value={email} /> : null}
       <SubmitButton variant={variant} wide>
         {t('Email me my link')}

@@ -131,7 +131,12 @@ export function FeedbackCard({ token, link, draft, isOutsider }: Props): ReactNo
  */
 function EmailMyLinkForm({ slug, email }: { slug: string; email: string }): ReactNode {
   return (
-    <form method="post" action={paths.api.rsvpLink(slug)} className="flex flex-wrap items-center gap-3">
+    <form
+      method="post"
+      action={paths.api.rsvpLink(slug)}
+      data-sends-email
+      className="flex flex-wrap items-center gap-3"
+    >
       <input type="hidden" name="email" value={email} />
       <p>{t('Already have an RSVP?')}</p>
       <SubmitButton variant="secondary" size="small">

@@ -20,7 +20,12 @@ export function SubscribeForm({ source, draft = null }: { source: FormSource; dr
   const field = draftFieldOf(draft, scope)
 
   return (
-    <form method="post" action={paths.api.subscriptions()} className="invitations-form grid max-w-[30rem] gap-3">
+    <form
+      method="post"
+      action={paths.api.subscriptions()}
+      data-sends-email
+      className="invitations-form grid max-w-[30rem] gap-3"
+    >
       <FormErrors failure={draft?.failure} scope={scope} />
       <input type="hidden" name="source" value={source} />
       <div className="flex flex-wrap items-end gap-3">

@@ -59,7 +59,13 @@ export function EmailMeTheNotesForm({
           {t('We sent you a link. Open it and confirm, and you’ll get the notes if they’re published.')}
         </CheckYourEmailNotice>
       ) : (
-        <form method="post" action={paths.api.notesRequests(slug)} data-keeps-all-input className="grid gap-3">
+        <form
+          method="post"
+          action={paths.api.notesRequests(slug)}
+          data-sends-email
+          data-keeps-all-input
+          className="grid gap-3"
+        >
           <FormErrors failure={draft?.failure} scope={scope} />
           {membersOnly && email ? (
             <OwnEmailField email={email} />

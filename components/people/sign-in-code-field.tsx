@@ -14,6 +14,7 @@ export function SignInCodeField({ large = false, ...props }: Props): ReactNode {
       hint={t('Six digits')}
       inputMode="numeric"
       autoComplete="one-time-code"
+      data-emailed-code
       required
       className={cx('font-mono', large && 'text-center text-title tracking-[0.3em]')}
       {...props}

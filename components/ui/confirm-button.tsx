@@ -7,6 +7,7 @@ import { BusyDots } from './busy-dots.tsx'
 import { Button } from './button.tsx'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { useNativeSubmitPending } from './use-native-submit-pending.ts'
+import { usePendingActionMark } from './use-pending-action-mark.ts'
 
 type Props = ButtonStyle & {
   question: string
@@ -31,6 +32,7 @@ export function ConfirmButton({
   const dialog = useRef<HTMLDialogElement>(null)
   const [submitter, leaving] = useNativeSubmitPending()
   const busy = useFormStatus().pending || leaving
+  const mark = usePendingActionMark()
   const close = (): void => {
     dialog.current?.close()
     // `hidePopover` is missing in older browsers.
@@ -69,6 +71,7 @@ export function ConfirmButton({
             ref={submitter}
             className={buttonClass({ variant: isDestructive ? 'danger' : 'primary' })}
             onClick={close}
+            {...mark}
           >
             {yes}
           </button>

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
 
-/** Whether the button started a form submission that loads a new page. Resets if the user returns with Back. */
+/** Whether the button started a form submission that loads a new page. Another submission ends that, as does Back. */
 export function useNativeSubmitPending(): [RefObject<HTMLButtonElement | null>, boolean] {
   const button = useRef<HTMLButtonElement>(null)
   const [leaving, setLeaving] = useState(false)
@@ -9,7 +9,7 @@ export function useNativeSubmitPending(): [RefObject<HTMLButtonElement | null>, 
     // runs.
     const handleSubmit = (event: SubmitEvent): void => {
       const own = event.target === button.current?.form && (event.submitter ?? button.current) === button.current
-      if (own && !event.defaultPrevented) setLeaving(true)
+      if (!event.defaultPrevented) setLeaving(own)
     }
     const handlePageShow = (): void => setLeaving(false)
     window.addEventListener('submit', handleSubmit)

@@ -41,7 +41,7 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
       <PageHeader title={t('Sign in')} lead={why ? `${why} ${how}` : how} />
       <CookiesBlockedWarning />
       <Card tone="act">
-        <form method="post" action={paths.api.signIn()} className="grid gap-5">
+        <form method="post" action={paths.api.signIn()} data-sends-email className="grid gap-5">
           {draft?.failure?.code === 'email-needed' ? (
             <Notice first>{draft.failure?.message}</Notice>
           ) : (

@@ -57,7 +57,7 @@ export function RsvpForSecondPersonForm({ link: { known, event, topic }, open }:
   return (
     <details className="fold" open={open}>
       <summary>{t('Use another email address')}</summary>
-      <form method="post" action={paths.api.rsvps(event.slug)} className="mt-3 grid gap-4">
+      <form method="post" action={paths.api.rsvps(event.slug)} data-sends-email className="mt-3 grid gap-4">
         <input type="hidden" name="topic" value={known?.otherName ? topic : ''} />
         <TextInput {...field} name="name" label={t('Their name')} defaultValue={known?.otherName ?? ''} />
         <TextInput {...field} name="email" type="email" label={t('Their email address')} />

@@ -27,6 +27,7 @@ export function ResendRsvpLink({ slug, draft, known, open }: Props): ReactNode {
       <form
         method="post"
         action={known ? paths.api.rememberedRsvpLink(slug) : paths.api.rsvpLink(slug)}
+        data-sends-email
         className="mt-4 grid gap-4"
       >
         <p>{t('We’ll email you the link again, to join, or to change or cancel your RSVP.')}</p>

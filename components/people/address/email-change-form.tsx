@@ -17,7 +17,7 @@ export function EmailChangeForm({ email, isOrganizer, action }: Props): ReactNod
   const { failure, submit, field, typed } = useForm(action, { scope: 'address' })
   return (
     <SettingsFold id="address" title={t('Email address')} summary={email} open={failure !== null}>
-      <form action={submit} className="grid max-w-[28rem] gap-5">
+      <form action={submit} data-sends-email className="grid max-w-[28rem] gap-5">
         <EmailOutageNotice />
         <FormErrors failure={failure} scope="address" />
         <TextInput

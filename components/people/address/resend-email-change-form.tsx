@@ -18,7 +18,7 @@ type Props = { change: PendingAddressChange; action: ResendAction }
 export function ResendEmailChangeForm({ change, action }: Props): ReactNode {
   const { state, failure, submit } = useForm(action, { scope: 'address' })
   return (
-    <form action={submit} className="grid justify-items-start gap-5">
+    <form action={submit} data-sends-email className="grid justify-items-start gap-5">
       <FormErrors failure={failure} scope="address" />
       {state.sentAt ? (
         <FlashMessage key={state.sentAt} title={t('Sent again, unless you’ve reached the hourly limit.')} />

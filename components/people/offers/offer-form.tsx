@@ -39,7 +39,7 @@ export function OfferForm({ kind, side, topic, draft, own, membersOnly }: Props)
   )
   const folded = kind === 'host' ? fields.filter(({ optional }) => optional) : []
   return (
-    <form method="post" action={paths.api.offers()} data-keeps-all-input className="grid gap-6">
+    <form method="post" action={paths.api.offers()} data-sends-email data-keeps-all-input className="grid gap-6">
       <FormErrors failure={ownDraft?.failure} scope="offer" />
       <input type="hidden" name="kind" value={kind} />
       {side ? <input type="hidden" name="side" value={side} /> : null}

@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http'
 import type { HeaderOf } from '#lib/http/origin-check'
 import { findRequestContext } from '#lib/http/request-context'
 import { type ApiRequest, headerOf, isApiUrl } from '#lib/http/request-url-and-headers'
+import { secondPressScript } from '#lib/http/second-press-script'
 import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
@@ -91,12 +92,19 @@ export function hiddenFieldsHtml(values: SentForm['values']): string {
   return fields.join('')
 }
 
+/** For a page with a form, but without the root layout. */
+export function secondPressScriptHtml(): string {
+  // Not translated: markup.
+  return `<script nonce="${findRequestContext()?.nonce ?? ''}">${secondPressScript()}</script>`
+}
+
 /** An error page. With `sent`, it repeats the form in hidden fields, with a button to submit it again. */
 function errorPageHtml(message: string, method: string | undefined, sent?: SentForm): string {
   const again = `  <p>${escapeHtml(t('What you typed is safe.'))}</p>
   <form method="post" action="${escapeHtml(sent?.action ?? '')}">
 ${hiddenFieldsHtml(sent?.values ?? {})}    <button>${escapeHtml(t('Send it again'))}</button>
-  </form>\n`
+  </form>
+  ${secondPressScriptHtml()}\n`
   const back =
     method === 'POST' ? `  <p>${escapeHtml(t('Go back in your browser: what you typed is still there.'))}</p>\n` : ''
   const body = `  <h1>${escapeHtml(t('Something spilled.'))}</h1>

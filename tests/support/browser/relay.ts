@@ -9,6 +9,8 @@ export type Relay = {
   /** Ends all connections and refuses new ones, until `mend`. The browser gets no `offline` event. */
   cut(): void
   mend(): void
+  /** Requests still reach the site, but its answers wait until the returned function is called. */
+  holdAnswers(): () => void
   close(): void
 }
 
@@ -16,6 +18,7 @@ export type Relay = {
 export async function startRelay(port: number): Promise<Relay> {
   const lines = new Set<{ browser: Socket; site: Socket; streams: boolean }>()
   let isCut = false
+  let holdsAnswers = false
   const server = createServer((browser) => {
     if (isCut) return void browser.destroy()
     const site = connect(port, '127.0.0.1')
@@ -25,6 +28,7 @@ export async function startRelay(port: number): Promise<Relay> {
       line.streams ||= /^GET \S+\/stream\b/.test(bytes.toString('latin1'))
     })
     browser.pipe(site).pipe(browser)
+    if (holdsAnswers) site.pause()
     for (const end of [browser, site]) end.on('error', () => browser.destroy())
     browser.on('close', () => {
       site.destroy()
@@ -44,6 +48,15 @@ export async function startRelay(port: number): Promise<Relay> {
     cut,
     mend(): void {
       isCut = false
+    },
+    holdAnswers(): () => void {
+      holdsAnswers = true
+      for (const { site } of lines) site.pause()
+
+      return () => {
+        holdsAnswers = false
+        for (const { site } of lines) site.resume()
+      }
     },
     close(): void {
       cut()

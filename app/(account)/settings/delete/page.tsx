@@ -58,7 +58,7 @@ export default async function DeletePage({ searchParams }: PageProps<'/settings/
             <p className="mb-5">
               {t('Please sign in again first, so no one else can delete your account from a browser you left open.')}
             </p>
-            <form method="post" action={paths.api.signIn()}>
+            <form method="post" action={paths.api.signIn()} data-sends-email>
               <input type="hidden" name="email" value={actor.email} />
               <input type="hidden" name="to" value={paths.forgetMe()} />
               <SubmitButton>{t('Email me a link')}</SubmitButton>
