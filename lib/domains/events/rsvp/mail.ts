@@ -28,7 +28,6 @@ import { seatsOpenedUpText, unansweredOfferText } from '#domains/events/seats-an
 import * as store from '#domains/events/store'
 import type { MailTemplates, RenderedMail } from '#domains/mail/payload-and-template-types'
 import { type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
-import { findPersonByEmail } from '#domains/people/person/store'
 import { getSite, type SiteView } from '#domains/site/queries'
 import { db } from '#lib/db/client'
 import { formatDeadline } from '#lib/time/date-format'
@@ -164,7 +163,7 @@ async function confirmRequestMail(
       { text: t('We got an RSVP for this event with your email address. Confirm it to finish.') },
       ...(code
         ? [
-            { code, isInPreview: !(await hasAccount(to)) },
+            { code, isInPreview: true },
             {
               text: t(
                 'Enter this code where you RSVP’d, or use the link below. The code works for 10 minutes after your RSVP.',
@@ -178,14 +177,6 @@ async function confirmRequestMail(
     ],
     t('You got this email because someone RSVP’d with your email address.'),
   )
-}
-
-/**
- * Anyone can type an address, and read a code on its owner's locked phone. Confirming can sign in to any account, even one
- * that an organizer or an earlier RSVP made, and that has never signed in.
- */
-async function hasAccount(email: string): Promise<boolean> {
-  return (await findPersonByEmail(db(), email)) !== null
 }
 
 function organizerCancellationText(isDeclined: boolean): string {

@@ -75,11 +75,11 @@ it('begins the email’s preview text, for an address without an account', async
   expect(previewOf(await latestMail())).toBe(`${code} is your code. ${firstSentences}`)
 })
 
-it.each([true, false])('stays out of the preview text for an account (has signed in: %s)', async (hasSignedIn) => {
+it.each([true, false])('begins it for an account too (has signed in: %s)', async (hasSignedIn) => {
   await db().person.create({ data: { id: newId(), ...form, hasSignedIn } })
-  await aTab(await anEvent()).askForCode()
+  const code = await aTab(await anEvent()).askForCode()
 
-  expect(previewOf(await latestMail())).toBe(firstSentences)
+  expect(previewOf(await latestMail())).toBe(`${code} is your code. ${firstSentences}`)
 })
 
 it('opens the email’s link, and neither confirms nor signs in', async () => {
