@@ -5,8 +5,11 @@ import type { RsvpAction } from '#domains/events/schema'
 import type { Actor } from '#lib/auth/actor'
 import { sessionCookie } from '#lib/auth/session'
 import { knownBrowserCookie } from '#lib/auth/signed-in-before-cookie'
+import type { Browser } from '#lib/http/browser-identity'
 import type { FormResult } from '#lib/http/handler/handle-form'
+import { bodyKind } from '#lib/http/handler/read-request-body'
 import type { ApiRequest } from '#lib/http/request-url-and-headers'
+import { saveSentTopic } from '#lib/http/sent-topic'
 import { paths } from '#lib/paths'
 import { ok, type Result } from '#lib/result'
 
@@ -15,7 +18,7 @@ export const rsvpLinkForm = { name: 'rsvp-link', back: ({ token }: { token: stri
 
 /** Does what a button on the page of an RSVP link does, and leads back to that page. */
 export async function answerRsvpLinkForm(
-  { actor, request }: { actor: Actor; request: ApiRequest },
+  { actor, request, browser }: { actor: Actor; request: ApiRequest; browser: Browser },
   token: string,
   action: RsvpAction,
 ): Promise<Result<FormResult>> {
@@ -25,6 +28,8 @@ export async function answerRsvpLinkForm(
 
   const { session, voteMove, outcome = action.action } = done.value
   if (voteMove) await tryMoveVotes(voteMove)
+  if ('topic' in action && action.topic && bodyKind(request) === 'form')
+    await saveSentTopic(browser.hash, token, action.topic)
 
   const cookies = session ? [await sessionCookie(session.id), knownBrowserCookie(session.email)] : []
   return ok({ to: `${paths.rsvp(token)}?done=${outcome}`, json: { done: action.action }, cookies })

@@ -221,6 +221,7 @@ export const paths = {
     feedback: (token: string) => `/api/feedback/${encodePart(token)}`,
     rsvp: (token: string) => `/api/rsvps/${encodePart(token)}`,
     invitation: (token: string) => `/api/invitations/${encodePart(token)}`,
+    invitationTopic: (token: string) => `/api/invitations/${encodePart(token)}/topic`,
     declineInvitation: (token: string) => `/api/invitations/${encodePart(token)}/decline`,
     futureEvents: (token: string) => `/api/future-events/${encodePart(token)}`,
     join: (token: string) => `/api/join/${encodePart(token)}`,

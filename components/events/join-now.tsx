@@ -2,7 +2,6 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { tRich } from '#components/ui/t-rich.ts'
-import { TextLink } from '#components/ui/text-link.tsx'
 import { UserText } from '#components/ui/user-text.tsx'
 import type { JoinOption } from '#domains/events/meeting-links/api'
 import { joinLabelOf } from '#domains/events/meeting-links/view'
@@ -13,6 +12,7 @@ import { t } from '#lib/translation/t'
 import { StartsIn } from './countdown.tsx'
 import { EmailMyLinkButton } from './email-my-link-button.tsx'
 import { JoinCallForm, JoinCallLink } from './join-call.tsx'
+import { OpenBoardLine } from './open-board-line.tsx'
 import { RefreshAtStartAndEnd } from './refresh-at-start-and-end.tsx'
 import { WayToJoinOnline } from './way-to-join-online.tsx'
 
@@ -59,7 +59,12 @@ function JoinButton({ event, option, boardPath, isOutsider }: Required<Props> & 
       </>
     )
   if (option.kind === 'email-link')
-    return <EmailMyLinkButton slug={slug} email={option.email} isOutsider={isOutsider} variant="primary" />
+    return (
+      <>
+        <EmailMyLinkButton slug={slug} email={option.email} isOutsider={isOutsider} variant="primary" />
+        {isOutsider ? null : <OpenBoardLine event={event} />}
+      </>
+    )
 
   const label = joinLabelOf(event.mode, Boolean(event.pools))
   return (
@@ -87,10 +92,7 @@ function GetCallLink({ event }: { event: EventPageView }): ReactNode {
         {t('Get the link to the call')}
       </ButtonLink>
       <p className="text-fine text-muted">{howToGetCallLink(event)}</p>
-      <p>
-        {event.mode === 'online' ? t('Already on the call?') : t('In the room, or already on the call?')}{' '}
-        <TextLink href={paths.board(event.slug)}>{t('Open the board')}</TextLink>
-      </p>
+      <OpenBoardLine event={event} />
     </>
   )
 }

@@ -11,10 +11,12 @@ type Props = {
   email: string | undefined
   /** The URL of the form, filled in as it was sent. */
   again: string
+  /** More help, inside the fold. */
+  children?: ReactNode
 }
 
 /** Follows “Check your email”. The fold's label has the address, so that a typo shows without opening it. */
-export function HelpFindingEmail({ mailbox, email, again }: Props): ReactNode {
+export function HelpFindingEmail({ mailbox, email, again, children }: Props): ReactNode {
   return (
     <>
       {mailbox ? (
@@ -35,6 +37,7 @@ export function HelpFindingEmail({ mailbox, email, again }: Props): ReactNode {
           <p>
             <TextLink href={again}>{email ? t('Check the address and try again') : t('Try again')}</TextLink>
           </p>
+          {children}
           <EmailLimitNote />
         </div>
       </details>

@@ -58,13 +58,22 @@ export async function forgetFormDrafts(browser: string, form: string): Promise<v
 /** The email address that was submitted in a form, and the id of the draft that can refill the form. */
 export type SentForm = { email: string; draftId: string }
 
-/** Reads this browser's latest submission of the named form. Null if it was rejected, or its draft has expired. */
+/** The address in this browser's latest submission of the named form, as `readAcceptedValues` finds it. */
 export async function readSentForm(browser: string, form: string): Promise<SentForm | null> {
+  const sent = await readAcceptedValues(browser, form)
+  return sent?.values.email ? { email: sent.values.email, draftId: sent.draftId } : null
+}
+
+/** Reads this browser's latest submission of the named form. Null if it was rejected, or its draft has expired. */
+export async function readAcceptedValues(
+  browser: string,
+  form: string,
+): Promise<{ values: Draft['values']; draftId: string } | null> {
   const where = { browser: ownerOf(browser, form), form, expiresAt: { gt: new Date() } }
   const row = await db().formDraft.findFirst({ where, orderBy: { expiresAt: 'desc' } })
   if (!row || parseStoredFailure(row.failure) !== null) return null
-  const { email } = row.values as Draft['values']
-  return email ? { email, draftId: row.id } : null
+
+  return { values: row.values as Draft['values'], draftId: row.id }
 }
 
 /** Reads a draft. Null unless it belongs to this browser and this form, and has not expired. */

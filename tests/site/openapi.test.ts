@@ -30,6 +30,7 @@ const needSecret = new Set([
   'switchRemindersByLink',
   'answerQuietSeries',
   'declineInvitation',
+  'proposeWithInvitation',
 ])
 
 /** Edits come first, because their examples name the first revision. Signing out comes last, since it ends the sessions. */

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
 import { EmailMyLinkButton } from '#components/events/email-my-link-button.tsx'
+import { OpenBoardLine } from '#components/events/open-board-line.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { EmailOutageNotice } from '#components/ui/email-outage.tsx'
@@ -14,6 +15,7 @@ import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { InvitationAnswerForms } from './invitation-answer-forms.tsx'
+import { InvitationTopic, type InvitationTopicView } from './invitation-topic.tsx'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
 import { ShareEventPrompt } from './share-event-prompt.tsx'
 
@@ -23,9 +25,12 @@ export function InvitationCard({
   invitation,
   board,
   join,
+  isLive,
+  hasSeat,
   needsOwnLink,
   isOutsider,
   draft,
+  topic,
   futureEvents,
 }: {
   token: string
@@ -33,19 +38,30 @@ export function InvitationCard({
   board: BoardState
   /** Describes the Join button that the page shows above this card, so that the card doesn't repeat that button. */
   join: JoinOption | null
+  /** Whether people are meeting now: by the clock, or on the board. */
+  isLive: boolean
+  /** Whether this browser is the guest's, by its session or by the cookie of their RSVP. */
+  hasSeat: boolean
   /** Whether the seat exists, but this browser doesn't have it. */
   needsOwnLink: boolean
   /** Whether the viewer has no session on a site for members only. Only the forms with the token work for them. */
   isOutsider: boolean
   draft: Draft | null
+  topic: InvitationTopicView
   /** The offer of future events, after a seat was saved. */
   futureEvents: ReactNode
 }): ReactNode {
   const { event, forwarded, name, email, state, closed } = invitation
+  const hasBoardButton = !closed && state === 'going' && !join && !needsOwnLink
+  const boardLine = isLive && !join && !hasBoardButton && !isOutsider ? <OpenBoardLine event={event} /> : null
+  const topicPart = <InvitationTopic token={token} topic={topic} awaitsApproval={state === 'to-approve'} />
+
   if (closed)
     return (
       <Card as="section" className="grid gap-5">
         <Notice tone="warning" title={closed} />
+        {topicPart}
+        {boardLine}
         <ButtonLink href={paths.events()}>{t('See upcoming events')}</ButtonLink>
       </Card>
     )
@@ -75,8 +91,11 @@ export function InvitationCard({
       <FormErrors failure={draft?.failure} scope="rsvp" />
       {state ? (
         <>
-          <InvitedRsvpStatus state={state} />
-          {state === 'going' && !join && !needsOwnLink ? <BoardLink slug={event.slug} board={board} wide /> : null}
+          <InvitedRsvpStatus state={state} plusOnes={hasSeat ? invitation.plusOnes : 0} />
+          {topicPart}
+          {hasBoardButton ? (
+            <BoardLink slug={event.slug} board={board} wide {...(topic.asks && { variant: 'secondary' })} />
+          ) : null}
           <ShareEventPrompt event={event} state={state} />
           {futureEvents}
           {join?.kind === 'email-link' || (join?.kind === 'board' && join.onlineInstead) ? null : (
@@ -91,6 +110,7 @@ export function InvitationCard({
       ) : (
         <InvitationAnswerForms token={token} invitation={invitation} draft={draft} />
       )}
+      {boardLine}
     </Card>
   )
 }

@@ -5,6 +5,7 @@ import type { InvitationView } from '#domains/events/invitations/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { PartySeats } from './party-seats.tsx'
 
 const statusTexts = perLanguage(() => ({
   going: {
@@ -19,10 +20,13 @@ const statusTexts = perLanguage(() => ({
   },
 }))
 
+type StatusProps = { state: NonNullable<InvitationView['state']>; plusOnes?: number }
+
 /** The status of an RSVP, for a guest who is identified only by their invitation or a cookie. */
-export function InvitedRsvpStatus({ state }: { state: NonNullable<InvitationView['state']> }): ReactNode {
+export function InvitedRsvpStatus({ state, plusOnes = 0 }: StatusProps): ReactNode {
   return (
     <Notice tone={state === 'going' ? 'success' : 'info'} title={statusTexts()[state].title}>
+      {state === 'going' ? <PartySeats plusOnes={plusOnes} /> : null}
       {statusTexts()[state].text}
     </Notice>
   )

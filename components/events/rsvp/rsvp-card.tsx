@@ -26,6 +26,7 @@ import { CancelRsvpButton } from './cancel-rsvp-button.tsx'
 import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
 import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
 import { DeclinedNotice, InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
+import { PartySeats } from './party-seats.tsx'
 import { ResendRsvpLink } from './resend-rsvp-link.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
 import { type RsvpCodeView, RsvpSentNotice } from './rsvp-sent-notice.tsx'
@@ -232,7 +233,9 @@ function MemberRsvp({
         <input type="hidden" name="eventId" value={event.id} />
         <input type="hidden" name="slug" value={event.slug} />
         {mine.state === 'going' ? (
-          <Notice tone="success" title={seatSavedText(mine.mode)} />
+          <Notice tone="success" title={seatSavedText(mine.mode)}>
+            <PartySeats plusOnes={mine.plusOnes} />
+          </Notice>
         ) : mine.state === 'to-approve' ? (
           <AwaitingApprovalNotice />
         ) : mine.state === 'offered' || waitsForFreeSeats(event) ? (

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
-import { TopicReaders } from '#components/events/topic-readers.tsx'
 import { TrapField } from '#components/layout/trap-field.tsx'
 import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
@@ -12,6 +11,7 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
 import { FillInNameFromBoard } from './fill-in-name-from-board.tsx'
+import { TopicField } from './topic-field.tsx'
 import { UnlessTopicOnBoard } from './unless-topic-on-board.tsx'
 
 type Props = { event: EventPageView; board: BoardState; draft: Draft | null }
@@ -21,7 +21,13 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
   const field = draftFieldOf(draft, 'rsvp')
 
   return (
-    <form method="post" action={paths.api.rsvps(event.slug)} data-keeps-all-input className="@container grid gap-4">
+    <form
+      method="post"
+      action={paths.api.rsvps(event.slug)}
+      data-sends-email
+      data-keeps-all-input
+      className="@container grid gap-4"
+    >
       <FormErrors failure={draft?.failure} scope="rsvp" />
       <FillInNameFromBoard eventId={event.id} />
       <div className="grid items-start gap-4 @md:grid-cols-2">
@@ -31,16 +37,7 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
       <ExtraRsvpFields event={event} draft={draft} />
       {board?.stage === 'closed' ? null : (
         <UnlessTopicOnBoard eventId={event.id}>
-          <TextInput
-            {...field('topic')}
-            label={t('What should we talk about?')}
-            optional
-            hint={
-              <>
-                <TopicReaders /> {t('The board may show your name.')}
-              </>
-            }
-          />
+          <TopicField {...field('topic')} />
         </UnlessTopicOnBoard>
       )}
       <Checkbox

@@ -36,11 +36,13 @@ import { ConfirmRsvpPage } from './confirm-rsvp.tsx'
 import { Deadline } from './deadline.tsx'
 import { InPersonOrOnlineSwitch } from './in-person-or-online-switch.tsx'
 import { JoinOnlineInstead } from './join-online-instead.tsx'
+import { PartySeats } from './party-seats.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fields.tsx'
 import { LinkToMessages } from './rsvp-page-messages.tsx'
 import { seatSavedText } from './seat-saved-text.ts'
+import { SentTopicNote } from './sent-topic-note.tsx'
 import { ShareEventPrompt } from './share-event-prompt.tsx'
 import { ShowNameFields } from './show-name-fields.tsx'
 import { StillComingPrompt } from './still-coming.tsx'
@@ -58,6 +60,8 @@ export type RsvpLinkCardProps = {
   checkedNameWithCode?: boolean
   /** The action that the guest just completed, or null. */
   done: RsvpOutcome | null
+  /** The topic that this browser sent with that action. */
+  sentTopic?: string | null
   changing: boolean
   /** An idempotency key for the next change, so that submitting it twice applies it once. */
   changeId: string
@@ -190,11 +194,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
         <GuestStateNotice link={link} done={done} />
       )}
       <LinkToMessages count={props.messageCount} />
-      {[...new Set(link.heldTopics)].map((title) => (
-        <p key={title ?? ''} className="wrap-anywhere">
-          {heldTopicText(title, link.state)}
-        </p>
-      ))}
+      <NewOrHeldTopics {...props} />
       {link.state === 'to-approve' || join ? null : (
         <BoardLink
           slug={event.slug}
@@ -227,6 +227,7 @@ function GuestStateNotice({ link, done }: Pick<RsvpLinkCardProps, 'link' | 'done
         tone="success"
         title={done === 'undo' ? t('You have your seat back.') : seatSavedText(link.event.mine?.mode ?? null)}
       >
+        <PartySeats plusOnes={link.event.mine?.plusOnes ?? 0} />
         {messages?.withSeat?.(link.roles)}
       </Notice>
     )
@@ -260,6 +261,16 @@ function ChangeMyRsvp(props: RsvpLinkCardProps): ReactNode {
       </div>
     </details>
   )
+}
+
+function NewOrHeldTopics({ link, sentTopic }: RsvpLinkCardProps): ReactNode {
+  if (sentTopic) return <SentTopicNote title={sentTopic} awaitsApproval={link.state === 'to-approve'} />
+
+  return [...new Set(link.heldTopics)].map((title) => (
+    <p key={title ?? ''} className="wrap-anywhere">
+      {heldTopicText(title, link.state)}
+    </p>
+  ))
 }
 
 function heldTopicText(title: string | null, state: RsvpLinkView['state']): ReactNode {

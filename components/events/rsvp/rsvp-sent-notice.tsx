@@ -39,8 +39,9 @@ export function RsvpSentNotice({ event, board, code, mailbox }: Props): ReactNod
             : t('Open the link in the email and confirm.')}
         </Notice>
       )}
-      <p className="text-fine text-muted">{t('Already confirmed? You’re all set.')}</p>
-      <HelpFindingEmail mailbox={mailbox} email={code?.form?.email} again={paths.rsvpFormAsSent(event.slug)} />
+      <HelpFindingEmail mailbox={mailbox} email={code?.form?.email} again={paths.rsvpFormAsSent(event.slug)}>
+        <p>{t('Already confirmed? You’re all set.')}</p>
+      </HelpFindingEmail>
     </div>
   )
 }

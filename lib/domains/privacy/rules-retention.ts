@@ -28,9 +28,11 @@ const sinceEmailOf = (table: string) => `CASE WHEN NOT EXISTS (
 /** All retention periods, the shortest first. */
 export const retentionRules: readonly RetentionRule[] = [
   {
-    what: tLater('What you typed into a form that we couldn’t accept, or that emails you a link'),
+    what: tLater(
+      'What you typed into a form that we couldn’t accept, that emails you a link, or that proposes a topic',
+    ),
     why: tLater(
-      'so you don’t have to type it again. Only your own browser gets it back. If your browser blocks cookies, the page it’s sent to does.',
+      'so we can show it to you again. Only your own browser gets it back. If your browser blocks cookies, the page it’s sent to does.',
     ),
     seconds: 10 * minuteSeconds,
     table: 'FormDraft',

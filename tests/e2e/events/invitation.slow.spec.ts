@@ -3,7 +3,7 @@ import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { awaitSeatMail, guestWords, saveSeatButton } from '#tests/support/browser/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
-import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { aMeeting, postponeMeeting, siteDatabase } from '#tests/support/database/dump'
 import { rowsOf } from '#tests/support/database/rows'
 import { awaitMail, freshAddress, linkTo, readEvent, signInAs, signInByMail } from '#tests/support/sites/site'
 
@@ -25,7 +25,7 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   page,
   request,
 }) => {
-  const event = await aMeeting('Two taps', { mode: 'in-person', place: 'Back room' })
+  const event = await aMeeting('Two taps', { mode: 'in-person', place: 'Back room', plusOnes: 1 })
   const early = await aSubscriber('Bo')
   await signInAs(page, 'organizer')
   await page.goto(`/organize/events/${event.id}`)
@@ -37,7 +37,7 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   await expect(page.getByText('It’s on its way to you.')).toBeVisible()
   await expect(page.frameLocator('iframe').locator('strong')).toHaveText('cake')
   await page.getByRole('button', { name: /^Send to/ }).click()
-  await awaitMail(request, early, /invited: Two taps/)
+  const earlyMail = await awaitMail(request, early, /invited: Two taps/)
   const email = await aSubscriber('Ana')
   await page.goto(`/organize/events/${event.id}/messages`)
   await page.getByRole('link', { name: /^Invite \d+ more/ }).click()
@@ -56,13 +56,33 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
     await expect(part).toBeInViewport({ ratio: 1 })
   expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
   expect((await readEvent(request, event.slug)).going).toBe(0)
+  await main.getByLabel('Who’s coming?').selectOption('1')
   await saveSeatButton(main).click()
   await expect(main).toContainText(guestWords.seatSaved)
+  await expect(main).toContainText('You have 2 seats: yours, and one for your guest.')
+  const calendar = main.getByRole('link', { name: 'Add to calendar' })
+  await expect(calendar).toHaveAttribute('href', `/events/${event.slug}/calendar.ics`)
   expect(await page.content()).not.toMatch(/\/rsvp\/[\da-f]{8}|QR code/)
   expect((await page.context().cookies()).filter(({ name }) => name.endsWith('session'))).toEqual([])
 
   await main.getByRole('link', { name: 'Propose a topic' }).click()
   await expect(page.getByRole('button', { name: 'Join as Ana' })).toBeVisible()
+
+  await page.goto(linkTo(mail, '/invitation/'))
+  const topic = main.getByLabel('What should we talk about?')
+  await expect(topic).toHaveAccessibleDescription(/Anyone on the web can read it/)
+  await topic.fill('x'.repeat(141))
+  await main.getByRole('button', { name: 'Propose' }).click()
+  await expect(topic).toHaveValue('x'.repeat(141))
+  await expect(topic).toHaveAccessibleDescription(/up to 140 characters/)
+  await topic.fill('Node.js vs. <Deno>…')
+  await main.getByRole('button', { name: 'Propose' }).click()
+  await expect(main.locator('.sticky-note')).toHaveText('Your topic is on the board.Node.js vs. <Deno>…')
+  await expect(topic).toBeHidden()
+  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+  const elsewhere = await (await request.get(page.url())).text()
+  for (const words of ['Deno', 'You have 2 seats', 'name="topic"']) expect(elsewhere).not.toContain(words)
+
   await page.goto(`/events/${event.slug}`)
   const card = page.locator('#rsvp')
   await expect(card.getByRole('heading')).toHaveText('You’re going')
@@ -76,7 +96,7 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   await page.goto(`/events/${event.slug}`)
   await card.getByRole('button', { name: 'Not you?' }).click()
   await expect(card.getByRole('heading')).toHaveText('Save a seat')
-  expect((await readEvent(request, event.slug)).going).toBe(1)
+  expect((await readEvent(request, event.slug)).going).toBe(2)
 
   await page.goto(linkTo(mail, '/invitation/'))
   await expect(main.getByRole('button', { name: 'Email me my link' })).toBeVisible()
@@ -85,6 +105,28 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   await page.goto(linkTo(await awaitSeatMail(request, email), '/rsvp/'))
   await expect(page.getByRole('img', { name: 'QR code for check-in' })).toBeInViewport({ ratio: 1 })
   await expect(page.getByLabel('Show my name')).toBeHidden()
+
+  await test.step('while the event is live, its pages lead invited guests to the board, but not to the call', async () => {
+    const goLive = `UPDATE "Event" SET mode = 'online', "joinUrl" = 'https://example.org/room',
+      "startsAt" = now(), "endsAt" = now() + interval '1 hour' WHERE id = $1`
+    await rowsOf(await siteDatabase(), goLive, [event.id])
+    const expectBoardOnly = async () => {
+      await expect(main.getByRole('link', { name: 'Open the board' })).toHaveAttribute('href', /\/board$/)
+      expect(await page.content()).not.toMatch(/example\.org\/room|\/api\/join\//)
+    }
+
+    await page.goto(linkTo(earlyMail, '/invitation/'))
+    await expectBoardOnly()
+    await saveSeatButton(main).click()
+    await expect(main).toContainText(guestWords.seatSaved)
+    await expectBoardOnly()
+    await page.goto(`/events/${event.slug}`)
+    await expect(main).toContainText('You RSVP’d as Bo.')
+    await expectBoardOnly()
+
+    // A live event would lead the home page of other tests.
+    await postponeMeeting(event.id)
+  })
 })
 
 test('an organizer writes to subscribers without an event', async ({ page, request }) => {

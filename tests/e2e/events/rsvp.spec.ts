@@ -55,6 +55,8 @@ for (const scripts of [true, false]) {
       await expect(page).toHaveURL(`${decodeURI(linkTo(first, '/rsvp/'))}?done=confirm`)
       await expectSeatSaved(page)
       await expect(page).toHaveTitle(/^Your seat is saved · Your RSVP/)
+      await expect(page.locator('.sticky-note')).toContainText(topic)
+      expect(await (await request.get(page.url())).text(), 'in another browser').not.toContain(topic)
 
       await page.goto('/local/mail')
       await page
@@ -227,6 +229,8 @@ test.describe('on a phone', () => {
     await card.getByLabel('Show my name').check()
     await code.fill(await awaitConfirmCode(request, email))
     await expect(page.getByRole('status').filter({ hasText: /seat is saved/ })).toBeInViewport()
+    await expect(page.getByText('You have 2 seats: yours, and one for your guest.')).toBeInViewport()
+    await expect(page.getByText('Node.js vs. <Deno>…')).toBeInViewport()
 
     const saved = 'SELECT mode, "plusOnes", named, "timeZone" FROM "Rsvp" WHERE "eventId" = $1'
     expect(await rowsOf(await siteDatabase(), saved, [event.id])).toEqual([

@@ -325,6 +325,10 @@ export const routeRows: Readonly<Record<string, Row>> = {
     ...all('/api/invitations/nonsense/decline', 'bad-link'),
     send: () => ({ action: 'decline' }),
   },
+  'POST api/invitations/[token]/topic/route.ts': {
+    ...all('/api/invitations/nonsense/topic', 'bad-link'),
+    send: () => ({ topic: 'A topic' }),
+  },
   'POST api/invitations/[token]/route.ts': { ...all('/api/invitations/nonsense', 'bad-link'), send: () => ({}) },
   'POST api/feedback/[token]/route.ts': {
     ...all('/api/feedback/nonsense', 'bad-link'),

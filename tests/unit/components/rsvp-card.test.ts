@@ -128,7 +128,7 @@ describe('after the form', () => {
   const eventWith = (change: object) => ({ event: { ...event, plusOnes: 1, ...change } })
 
   it('asks for the code while it works, also after the deadline, and otherwise for the link', () => {
-    expect(sent(eventWith({ rsvpsClosed: true }))).toMatch(/one-time-code.*Already confirmed\?/s)
+    expect(sent(eventWith({ rsvpsClosed: true }))).toMatch(/one-time-code.*<details.*Already confirmed\?.*<\/details>/s)
 
     for (const code of [null, { ...open, state: 'ended' } as const]) {
       expect(sent({}, code)).toMatch(/Open the link.*Already confirmed\?/s)

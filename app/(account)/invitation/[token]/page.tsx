@@ -25,6 +25,7 @@ import { getTopicsAndGuests } from '#domains/board/queries-topics-and-guests'
 import { getInvitation } from '#domains/events/rsvp/invitation'
 import { getJoinOption } from '#domains/events/rsvp/join-option'
 import { getRememberedSeat } from '#domains/events/rsvp/remembered-seat'
+import { isMeetingTime } from '#domains/events/rules-meeting-time'
 import { isPast } from '#domains/events/view'
 import { getPreviousEventHighlights } from '#domains/notes/highlights/queries'
 import { resolveLinks } from '#domains/resources/mentions/queries'
@@ -37,6 +38,7 @@ import { statusOf } from '#lib/http/response/problem-response'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { giveBack } from './actions.ts'
+import { loadTopic } from './load-topic.ts'
 
 // Cached, because metadata and page both need it.
 const readLink = cache(async (token: string) => getInvitation(await currentActor(), token))
@@ -76,14 +78,18 @@ export default async function InvitationPage({
   ])
   const { board, privacy } = gathering
   const seat = await getRememberedSeat(actor, await currentCookies(), event.id)
+  const hasSeat = actor.kind === 'member' || seat?.email === email
   // The board would take this browser for a second guest, and the invitation may have been forwarded.
-  const needsOwnLink = givesSeat && actor.kind === 'visitor' && state === 'going' && seat?.email !== email
+  const needsOwnLink = givesSeat && state === 'going' && !hasSeat
+  const topic = await loadTopic(found.value, { token, draftId: (await searchParams).draft, isOutsider })
   // Offer to join the meeting only to someone with an RSVP (`state`). Anyone else must save a seat first.
   const option = state && (await getJoinOption(actor, event, { email, by: 'invitation' }))
   const join = option && needsOwnLink ? { kind: 'email-link' as const, email } : option
   const rules = privacySummaryRowsOf(privacy)
   // After an answer, the place moves below the card, which leaves room for what came of it.
   const hasAnswered = Boolean(state || declined)
+  // The public file, since a personal one has the links that an invitation must not give.
+  const offersCalendar = state !== null && state !== 'ended' && !over && !isOutsider
   const location = <LocationRow event={event} map={!over} />
 
   return (
@@ -94,7 +100,9 @@ export default async function InvitationPage({
         kicker={<p className="eyebrow">{t('You’re invited')}</p>}
         facts={
           <>
-            <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
+            <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)}>
+              {offersCalendar ? <a href={paths.eventCalendar(event.slug)}>{t('Add to calendar')}</a> : null}
+            </DateTimeRow>
             {hasAnswered ? null : location}
           </>
         }
@@ -108,9 +116,12 @@ export default async function InvitationPage({
             invitation={{ ...found.value, event }}
             board={board}
             join={join}
+            isLive={isMeetingTime(event, new Date()) || board?.live === true}
+            hasSeat={hasSeat}
             needsOwnLink={needsOwnLink}
             isOutsider={isOutsider}
             draft={draft}
+            topic={topic}
             futureEvents={
               state === 'going' && !over && !needsOwnLink ? (
                 <FutureEventsOffer

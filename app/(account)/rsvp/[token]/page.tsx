@@ -21,9 +21,10 @@ import { callLinkHintForViewer } from '#domains/events/venue/api'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
 import { timeZoneOfActor } from '#lib/auth/actor'
-import { currentActor } from '#lib/http/current-request'
+import { currentActor, currentBrowserHash } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { statusOf } from '#lib/http/response/problem-response'
+import { readSentTopic } from '#lib/http/sent-topic'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -53,6 +54,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const { link, past, board, draft, carryOver } = page
 
   const done = rsvpOutcomeOf(query.done)
+  const sentTopic = done ? await readSentTopic(await currentBrowserHash(), token) : null
   const confirmed = link.state !== 'unconfirmed'
   const offersFutureEvents = link.mayActForGuest && (done === 'confirm' || query.chose)
 
@@ -69,6 +71,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         movableVotes={page.movableVotes}
         checkedNameWithCode={query.named === '1'}
         done={done}
+        sentTopic={sentTopic}
         changeId={draft?.values.id || newId()}
         changing={query.change !== undefined || draft?.values.action === 'change'}
         signedInAs={actor.kind === 'member' ? actor.email : null}

@@ -4,7 +4,7 @@ import { mailPreview } from '#domains/mail/schema'
 import { operation } from '#lib/http/handler/api-operation'
 import { linkToken } from '#lib/text/schemas'
 import { slugParams } from '#lib/text/slugs'
-import { announcementBody, declineBody, invitationBody } from './schema.ts'
+import { announcementBody, declineBody, invitationBody, invitationTopicBody } from './schema.ts'
 
 const count = z.int().min(0)
 const preview = { email: mailPreview, topics: z.string() }
@@ -83,6 +83,43 @@ export const answerInvitation = operation({
     403: ['removed'],
     404: ['bad-link', 'no-such-event'],
     409: ['event-cancelled', 'event-over', 'rsvps-closed'],
+  },
+})
+
+export const proposeWithInvitation = operation({
+  method: 'POST',
+  path: '/api/invitations/{token}/topic',
+  tag: 'events',
+  access: 'link-holders',
+  summary:
+    'Proposes a topic for the guest of an invitation. The token isn’t enough: the client needs the guest’s session, or the cookie that it got by saving the seat. The board then takes or refuses the topic as if the client had joined and proposed it there. While the RSVP awaits approval, the topic waits too.',
+  form: true,
+  params: z.object({ token: linkToken }),
+  body: invitationTopicBody,
+  examples: [{ topic: 'Is a lease a lock?' }],
+  answers: { 200: z.strictObject({}) },
+  refusals: {
+    401: ['not-joined', 'signed-out'],
+    403: [
+      'sign-in-needed',
+      'guests-not-allowed',
+      'rsvps-only',
+      'code-needed',
+      'board-locked',
+      'removed-from-board',
+      'not-approved',
+    ],
+    404: ['bad-link', 'no-such-event'],
+    409: [
+      'not-proposing',
+      'too-many-topics',
+      'join-first',
+      'board-closed',
+      'event-cancelled',
+      'event-over',
+      'id-reused',
+    ],
+    429: ['too-many'],
   },
 })
 

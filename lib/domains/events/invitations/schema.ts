@@ -41,6 +41,11 @@ export const invitationBody = z.object({
 })
 export type InvitationInput = z.output<typeof invitationBody>
 
+export const invitationTopicBody = z.object({
+  id: optional(id).describe('An id for the topic, made by the client, so that a retry creates no duplicate.'),
+  topic: label(tField('The topic'), 140),
+})
+
 export const declineBody = z.object({
   action: z.enum(['decline', 'undo']),
   startsAt: optional(z.iso.datetime()).describe(

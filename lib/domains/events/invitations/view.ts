@@ -11,6 +11,8 @@ export type InvitationView = {
   /** Empty if the guest's name is unknown. */
   name: string
   state: 'going' | 'waitlisted' | 'to-approve' | 'ended' | null
+  /** Only for the browser that has the seat. */
+  plusOnes: number
   /** Whether “Show my name” starts checked. */
   named: boolean
   /** Set if they said that they can't make it, and have no RSVP. */

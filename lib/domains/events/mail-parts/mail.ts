@@ -13,6 +13,7 @@ import { isPublishedAndUpcoming } from '#domains/events/rules-status'
 import * as store from '#domains/events/store'
 import { markJoinLinkSent } from '#domains/events/store'
 import { directionsAndQrCodeBlocks } from '#domains/events/venue/mail'
+import { partySeatsText } from '#domains/events/view-party'
 import type { RenderedMail } from '#domains/mail/payload-and-template-types'
 import {
   type EventCard,
@@ -179,12 +180,6 @@ export async function readEventButton(
   })
   return rsvp ? topicsButton(rsvp) : toPage
 }
-
-const partySeatsText = (plusOnes: number) =>
-  t('You have {seats} seats: yours, and {plusOnes, plural, one {one for your guest} other {# for your guests}}.', {
-    seats: 1 + plusOnes,
-    plusOnes,
-  })
 
 /** A public topic. `isInNotes` means that published notes have this very title. */
 export type TeaserTopic = { title: string; isLeftOver: boolean; isInNotes: boolean }

@@ -59,7 +59,7 @@ export async function getInvitation(actor: Actor, tokenText: string): Promise<Re
   if (!invited) return invalidLinkError()
   const member = forwardedMemberOf(actor, invited)
   const guest = member ?? invited
-  const [event, { name, state, personId }] = await Promise.all([
+  const [event, { name, state, plusOnes, personId }] = await Promise.all([
     readEventById(invited.eventId),
     readInviteeRsvpState(invited.eventId, guest),
   ])
@@ -73,6 +73,7 @@ export async function getInvitation(actor: Actor, tokenText: string): Promise<Re
     email: guest.email,
     name,
     state,
+    plusOnes,
     named: !state && personId !== null && (await readNameChoice(db(), event.id, personId)).named,
     declined: state || member ? null : await readDecline(invited),
     closed: possible.ok ? null : possible.failure.message,
@@ -97,12 +98,13 @@ async function readDecline({
 async function readInviteeRsvpState(
   eventId: string,
   { email, name }: Pick<Invited, 'email' | 'name'>,
-): Promise<Pick<InvitationView, 'name' | 'state'> & { personId: string | null }> {
+): Promise<Pick<InvitationView, 'name' | 'state' | 'plusOnes'> & { personId: string | null }> {
   const person = await findPersonByEmail(db(), email)
   const rsvp = person && (await findRsvp(db(), eventId, person.id))
   return {
     name: person?.name || name,
     state: rsvp && invitationStateOf(guestState(rsvp, person)),
+    plusOnes: rsvp?.plusOnes ?? 0,
     personId: person?.id ?? null,
   }
 }
