@@ -1,6 +1,6 @@
 'use client'
 
-import { Globe, type IconNode, Lock, Users } from 'lucide'
+import { Globe, type IconNode, Info, Lock, Users } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -35,7 +35,7 @@ function useNoteReaders(): { icon: IconNode; label: string; hint: string } {
   const membersOnly = useIsMembersOnly()
   const { practice } = useBoardLive()
 
-  if (practice) return { icon: Lock, label: t('Only you see these'), hint: t('Practice notes aren’t saved.') }
+  if (practice) return { icon: Info, label: t('Just for practice'), hint: t('Practice notes aren’t saved.') }
   if (isPrivate)
     return {
       icon: Lock,

@@ -24,6 +24,8 @@ test('the practice board leads to a thumb vote, its wall and the finished notes'
   await expect(page.getByRole('main')).toBeFocused()
   await expect(page.locator('#stage')).toHaveText(title)
 
+  // The simulated people write notes too, so these don't pass as private.
+  await expect(page.locator('.note-readers')).toHaveText('Just for practice')
   await page.getByLabel(`Add a note to ${title}`).fill('Bring more coffee')
   await page.keyboard.press('Enter')
 
