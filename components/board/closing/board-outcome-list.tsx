@@ -7,20 +7,24 @@ import { noteKindLabels } from '#components/board/parts/labels-and-formatting.ts
 import { TextWithLinks } from '#components/board/parts/text-with-links.tsx'
 import { OwnerAndDueDateLabel } from '#components/board/topics/action-owner-and-due.tsx'
 import { Card } from '#components/ui/card.tsx'
+import type { Id } from '#domains/board/model/state'
 import { takeawaysOf } from '#domains/board/view/takeaways'
-import type { LineView } from '#domains/board/view/view'
+import type { BoardView, LineView } from '#domains/board/view/view'
 import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
+import { ownAnswersOf } from './own-sentences.tsx'
+import { othersAnswerOf } from './question-pile.tsx'
 
-/** The takeaways and decisions from the discussion, and then the actions. */
-export function BoardOutcomeList(): ReactNode {
-  const lines = useBoard(
-    ({ view }) => [
-      ...takeawaysOf(view).topics.flatMap((topic) => topic.lines),
-      ...view.lines.filter(({ kind, hidden }) => kind === 'action' && !hidden),
-    ],
-    haveSameItems,
-  )
+/** `frontId` is the question on top of the viewer's pile. */
+type Props = { frontId: Id | undefined; mayWrite: boolean }
+
+/** The takeaways and decisions from the discussion, and then the actions, without what the closing round shows. */
+export function BoardOutcomeList({ frontId, mayWrite }: Props): ReactNode {
+  const lines = useBoard((state) => {
+    const ownSentences = mayWrite ? ownAnswersOf(state) : []
+    const onTable = frontId ? [othersAnswerOf(state, frontId)] : ownSentences
+    return outcomesOf(state.view).filter(({ id }) => !onTable.some((line) => line?.id === id))
+  }, haveSameItems)
   if (lines.length === 0) return null
 
   return (
@@ -32,6 +36,11 @@ export function BoardOutcomeList(): ReactNode {
       </ul>
     </Card>
   )
+}
+
+function outcomesOf(view: BoardView): LineView[] {
+  const actions = view.lines.filter(({ kind, hidden }) => kind === 'action' && !hidden)
+  return [...takeawaysOf(view).topics.flatMap((topic) => topic.lines), ...actions]
 }
 
 function OutcomeLine({ line }: { line: LineView }): ReactNode {

@@ -1,7 +1,7 @@
 'use client'
 
 import { ArrowRight } from 'lucide'
-import { type ReactNode, use } from 'react'
+import { memo, type ReactNode, use } from 'react'
 import { BarMiddle } from '#components/board/bar/bar.tsx'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
@@ -19,13 +19,14 @@ import { t } from '#lib/translation/t'
 import { BoardOutcomeList } from './board-outcome-list.tsx'
 import { wasClosedInMeeting } from './closed-board.ts'
 import { ClosedEarlyNotice } from './closed-early-notice.tsx'
-import { ClosingRound } from './closing-round.tsx'
+import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
 import { RatingResult, RatingScale, useMayRate } from './event-rating.tsx'
 import { NextEventCard } from './next-event-card.tsx'
 import { NextSeatOffer } from './next-seat-offer.tsx'
 import { offersNotesByEmail } from './offers-notes.ts'
 import { TimeSpent } from './time-spent.tsx'
 import { TopicGroup } from './topic-group.tsx'
+import { usePile } from './use-pile.ts'
 
 /**
  * `isEarly`: the board was closed before its event, or the event was moved. `offersFollowUp`: the page has the takeaway,
@@ -48,10 +49,13 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
   const { next, nextSeat } = event
   const { isEarly, offersFollowUp } = useClosedState()
   const cancelled = useBoard(({ view }) => view.cancelled)
+  const mayWrite = useMayWriteTakeaway() && offersFollowUp
+  const pile = usePile(mayWrite)
   return (
     <div className="board-body board-closed">
       {isEarly && !cancelled ? <ClosedEarlyNotice offersFollowUp={offersFollowUp} /> : null}
       <ClosingRound
+        pile={pile}
         offersFollowUp={offersFollowUp}
         seatOffer={offersFollowUp && nextSeat ? <NextSeatOffer {...nextSeat} /> : null}
         notesOffer={offersFollowUp && offersNotesByEmail(event) ? children : null}
@@ -62,7 +66,7 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
           <AllTopicsAndNotes />
           <OwnVotesSummary />
         </div>
-        <BoardOutcomeList />
+        <BoardOutcomeList frontId={pile.ids[0]} mayWrite={mayWrite} />
         {offersFollowUp ? <RatingResult /> : null}
         {offersFollowUp ? <NotesStatus place="side" /> : null}
         <NextEventCard next={offersFollowUp ? next : null} />
@@ -71,7 +75,8 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
   )
 }
 
-function AllTopicsAndNotes(): ReactNode {
+// With `memo`, since the summary renders again at each key in the pile, and there may be hundreds of topics.
+const AllTopicsAndNotes = memo(function AllTopicsAndNotes(): ReactNode {
   const hasTopics = useBoard(({ view }) => view.topics.length > 0)
   const ids = [...useTopicIds('discussed'), ...useTopicIds('open'), ...useTopicIds('parked')]
   const reachedIds = useBoard(({ view }) => reachedTopicsOf(view), haveSameItems).map(({ id }) => id)
@@ -84,7 +89,7 @@ function AllTopicsAndNotes(): ReactNode {
       <TopicGroup ids={ids.filter((id) => !reachedIds.includes(id))} title={t('Not reached')} />
     </details>
   )
-}
+})
 
 /** The bar's content on the closed board: the rating, and the way to the notes. */
 export function ClosedBar(): ReactNode {

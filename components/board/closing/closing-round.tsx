@@ -10,7 +10,7 @@ import { isAskedAboutMeeting, mayWriteTakeaway } from './closed-board.ts'
 import { OwnSentences } from './own-sentences.tsx'
 import { QuestionPile } from './question-pile.tsx'
 import { TakeawayList } from './takeaway-list.tsx'
-import { usePile } from './use-pile.ts'
+import type { Pile } from './use-pile.ts'
 
 const doubleTapMs = 500
 
@@ -19,17 +19,17 @@ export function useMayWriteTakeaway(): boolean {
   return useBoard((state) => mayWriteTakeaway(state, pageTime))
 }
 
-type Props = { offersFollowUp: boolean; seatOffer?: ReactNode; notesOffer?: ReactNode }
+type Props = { pile: Pile; offersFollowUp: boolean; seatOffer?: ReactNode; notesOffer?: ReactNode }
 
 /** The closing round on the café table: a pile of questions, and after it the viewer's own sentences. */
-export function ClosingRound({ offersFollowUp, seatOffer, notesOffer }: Props): ReactNode {
+export function ClosingRound({ pile, offersFollowUp, seatOffer, notesOffer }: Props): ReactNode {
   const mayWrite = useMayWriteTakeaway() && offersFollowUp
   const hasTakeaways = useBoard(({ view }) => Boolean(view.closing?.length))
-  const pile = usePile(mayWrite)
   const hasJustTurned = useJustChanged(pile.ids[0] ?? '', doubleTapMs)
 
   const isAsking = pile.ids.length > 0
   const isDone = mayWrite && !isAsking
+  const heading = <h2 className="stage-title heading-tight">{t('Takeaways')}</h2>
   return (
     <section
       id="closing-round"
@@ -39,11 +39,13 @@ export function ClosingRound({ offersFollowUp, seatOffer, notesOffer }: Props): 
       className="stage outline-none"
     >
       <div className={cx('stage-table closing-table', hasJustTurned && 'just-turned')}>
+        {isDone ? heading : null}
         {isDone ? <OwnSentences onOpen={pile.open} /> : <QuestionPile pile={pile} />}
         {mayWrite || hasTakeaways ? null : <h2 className="stage-title heading-tight">{t('This board is closed.')}</h2>}
         {offersFollowUp ? <WhyNoTakeaway /> : null}
         {notesOffer ? <NotesOffer isFolded={isAsking}>{notesOffer}</NotesOffer> : null}
         {seatOffer}
+        {!isDone && hasTakeaways ? heading : null}
         <TakeawayList includesOwn={!isDone} />
       </div>
     </section>
@@ -68,7 +70,7 @@ function NotesOffer({ isFolded, children }: { isFolded: boolean; children: React
       {isFolded ? (
         <a href="#email-notes">{t('Email me the notes')}</a>
       ) : (
-        <h2 className="stage-title heading-tight">{t('Want the notes?')}</h2>
+        <h2 className="text-lead">{t('Want the notes?')}</h2>
       )}
       {children}
     </div>

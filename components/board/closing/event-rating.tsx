@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { boardPlace } from '#components/board/live/places.ts'
+import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
-import { tRich } from '#components/ui/t-rich.ts'
 import { RATING_PERIOD_MS } from '#domains/board/rules/after-meeting'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
@@ -65,32 +65,32 @@ export function RatingResult(): ReactNode {
   const ratings = useBoard(({ view }) => view.ratings)
   const cancelled = useBoard(({ view }) => view.cancelled)
   const hasRated = useBoard(({ me }) => Boolean(me?.ratedElsewhere || me?.rating))
+  const isSaving = useIsCommandPending(boardPlace, ({ type }) => type === 'rate')
   const { hasNotes } = useBoardEvent()
   const summary = ratingText(ratings)
   if (cancelled || (!mayRate && !summary)) return null
 
   return (
     <section aria-label={t('How people rated the hour')} className="fact grid gap-1 text-muted">
-      {mayRate && hasRated ? <p>{t('Your rating is saved.')}</p> : null}
+      {mayRate && hasRated && !isSaving ? <p>{t('Your rating is saved.')}</p> : null}
       <p>{summary || t('We don’t show who gave which rating.')}</p>
-      {mayRate && ratings.values ? <RatingCounts counts={ratings.values} /> : null}
+      {mayRate && ratings.values ? <RatingBars counts={ratings.values} /> : null}
       {summary && hasNotes ? <p>{t('Ratings from the thank-you email aren’t counted here.')}</p> : null}
     </section>
   )
 }
 
-function RatingCounts({ counts }: { counts: readonly number[] }): ReactNode {
+function RatingBars({ counts }: { counts: readonly number[] }): ReactNode {
+  const most = Math.max(1, ...counts)
   return (
-    <ul className="rating-counts">
-      {ratingValues.map((rating) => (
-        <li key={rating}>
-          {t('{rating} of 5', { rating })}{' '}
-          <b>
-            {tRich('{count, plural, one {#<unseen> rating</unseen>} other {#<unseen> ratings</unseen>}}', {
-              count: counts[rating - 1] ?? 0,
-              unseen: <span className="sr-only" />,
-            })}
-          </b>
+    <ul className="rating-bars">
+      {counts.map((count, at) => (
+        <li key={ratingValues[at]}>
+          <i style={{ height: `${Math.round((100 * count) / most)}%` }} />
+          <span aria-hidden="true">{at + 1}</span>
+          <span className="sr-only">
+            {t('{rating} of 5', { rating: at + 1 })} {t('{count, plural, one {# rating} other {# ratings}}', { count })}
+          </span>
         </li>
       ))}
     </ul>

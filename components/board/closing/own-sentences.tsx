@@ -41,7 +41,7 @@ export function OwnSentences({ onOpen }: { onOpen: (id: Id) => void }): ReactNod
   )
 }
 
-function ownAnswersOf(state: BoardState): LineView[] {
+export function ownAnswersOf(state: BoardState): LineView[] {
   return state.view.lines.filter((line) => isVisibleTakeaway(line) && isOwnLine(state, line))
 }
 

@@ -72,6 +72,6 @@ function FrontNote({ id, progress, onDone }: { id: Id; progress: string | null; 
   )
 }
 
-function othersAnswerOf(state: BoardState, topicId: Id): LineView | undefined {
+export function othersAnswerOf(state: BoardState, topicId: Id): LineView | undefined {
   return state.index.linesOf.get(topicId)?.find((line) => isVisibleTakeaway(line) && !isOwnLine(state, line))
 }

@@ -22,22 +22,19 @@ export function TakeawayList({ includesOwn }: { includesOwn: boolean }): ReactNo
   const own = includesOwn ? all.filter(({ id }) => id === ownId) : []
   const shown = [...own, ...all.filter(({ id }) => id !== ownId)]
   return (
-    <>
-      {shown.length > 0 ? <h2 className="stage-title heading-tight">{t('Takeaways')}</h2> : null}
-      <ul className="takeaways">
-        {shown.map((takeaway) => (
-          <Takeaway
-            key={takeaway.id}
-            takeaway={takeaway}
-            seed={String(all.indexOf(takeaway))}
-            isOwn={takeaway.id === ownId}
-          />
-        ))}
-        <li aria-hidden="true" className="closing-cup">
-          <IdleCup />
-        </li>
-      </ul>
-    </>
+    <ul className="takeaways">
+      {shown.map((takeaway) => (
+        <Takeaway
+          key={takeaway.id}
+          takeaway={takeaway}
+          seed={String(all.indexOf(takeaway))}
+          isOwn={takeaway.id === ownId}
+        />
+      ))}
+      <li aria-hidden="true" className="closing-cup">
+        <IdleCup />
+      </li>
+    </ul>
   )
 }
 

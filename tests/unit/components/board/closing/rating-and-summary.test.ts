@@ -2,17 +2,19 @@ import { createElement, Fragment, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
 import { CarryOverList } from '#components/board/closing/carry-over-list.tsx'
 import { ClosedBar, ClosedSummary } from '#components/board/closing/closed-summary.tsx'
-import { ClosingRound } from '#components/board/closing/closing-round.tsx'
 import { RatingResult, RatingScale } from '#components/board/closing/event-rating.tsx'
 import { NextEventCard } from '#components/board/closing/next-event-card.tsx'
 import { ratingText } from '#components/board/closing/rating-text.ts'
 import { TakeawaySheet } from '#components/board/closing/takeaway-sheet.tsx'
 import { TimeSpent } from '#components/board/closing/time-spent.tsx'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import type { PendingCommand } from '#components/board/live/command-outbox.ts'
 import type { BoardEvent } from '#components/board/parts/event-context.tsx'
 import { WhoYouAre } from '#components/board/seat/who-you-are.tsx'
 import type { Board } from '#domains/board/model/state'
 import { aBoard, act, attended, by, discussingTea, withTopics } from '#tests/unit/board/boards'
 import { atEvent } from '#tests/unit/components/board/support/board-event'
+import { Round } from '#tests/unit/components/board/support/closing-round'
 import { shownTo, wordsOf } from '#tests/unit/components/board/support/render-for-viewer'
 import { drawn } from '#tests/unit/components/board/support/render-with-dialogs'
 
@@ -65,6 +67,26 @@ it('does not ask viewers who have not joined, but shows them the result', () => 
   expect(wordsOf(shownTo('bo', three, Rating, {}))).toContain('5 of 5 2 ratings')
 })
 
+it('draws a bar for each rating, against the most frequent one', () => {
+  const three = rate(rate(rate(closed(), 'ana', 5), 'bo', 2), 'mo', 5)
+  expect(shownTo('bo', three, RatingResult, {}).match(/(?<=height:)\d+%/g)).toEqual(['0%', '50%', '0%', '0%', '100%'])
+})
+
+function AfterRating({ state }: Pick<PendingCommand, 'state'>): ReactNode {
+  const command = { id: 'rating', type: 'rate', value: 4 } as const
+  useBoardLive().store.setPending([{ command, place: 'board', state, version: null }], false)
+  return createElement(RatingResult)
+}
+
+it.each([
+  ['waiting', false],
+  ['sending', false],
+  ['saved', true],
+] as const)('says that a rating is saved only once it is: %s', (state, saysSaved) => {
+  for (const board of [closed(), rate(closed(), 'ana', 2)])
+    expect(shownTo('ana', board, AfterRating, { state }).includes('Your rating is saved.')).toBe(saysSaved)
+})
+
 it('shows how many people have answered, and an average from three ratings on', () => {
   expect(ratingText({ count: 0, values: null })).toBe('')
   expect(ratingText({ count: 1, values: null })).toBe('1 rating so far. The average needs 3 ratings.')
@@ -88,15 +110,24 @@ const withTeaAnswered = act(discussingTea(), by('bo'), {
   text: 'Hot',
 })
 const say = (board: Board, who: string, text: string) => act(board, by(who), { type: 'set-takeaway', id: text, text })
-const round = (who: 'ana' | 'bo' | 'mo' | null, board: Board) =>
-  wordsOf(shownTo(who, board, ClosingRound, { offersFollowUp: true }))
+
+const round = (who: 'ana' | 'bo' | 'mo' | null, board: Board) => wordsOf(shownTo(who, board, Round, {}))
 
 it('asks participants for a takeaway until they have one, and shows their own first', () => {
   expect(round(null, closed(withTeaAnswered))).toBe('This board is closed.')
   const one = say(closed(withTeaAnswered), 'ana', 'Brew')
   expect(round('bo', one)).toMatch(/What’s your takeaway\?.*Brew Ana$/)
-  expect(round('bo', say(one, 'bo', 'Nap'))).toBe('The whole hour Nap Tea Hot Takeaways Brew Ana')
+  expect(round('bo', say(one, 'bo', 'Nap'))).toBe('Takeaways The whole hour Nap Tea Hot Brew Ana')
   expect(round(null, one)).toBe('Takeaways Brew')
+})
+
+it('shows each takeaway once, before and after the pile', () => {
+  const asked = say(closed(withTeaAnswered), 'ana', 'Brew')
+  for (const board of [asked, say(asked, 'bo', 'Nap')])
+    for (const who of ['ana', 'bo', 'mo'] as const) {
+      const unfolded = wordsOf(shownTo(who, board, ClosedPage, {}).replace(/<details.*?<\/details>/g, ''))
+      expect(unfolded.match(/Hot|Brew/g)?.toSorted(), who).toEqual(['Brew', 'Hot'])
+    }
 })
 
 it('offers the notes by a link below the pile, and by their form after it', () => {
@@ -111,7 +142,7 @@ it('offers the notes by a link below the pile, and by their form after it', () =
 
 it.each([{}, { chathamHouse: true }])('lets its author change a takeaway, and a moderator hide it: %o', (settings) => {
   const board = say(closed(withTopics(aBoard(settings))), 'ana', 'Brew')
-  const hasMenu = (who: string) => shownTo(who, board, ClosingRound, { offersFollowUp: true }).includes('More for Brew')
+  const hasMenu = (who: string) => shownTo(who, board, Round, {}).includes('More for Brew')
   const sheet = (who: string) => wordsOf(shownTo(who, board, TakeawaySheet, { lineId: 'Brew' }))
   expect(['ana', 'mo', 'bo'].map(hasMenu)).toEqual([true, true, false])
   expect(['ana', 'mo', 'bo'].map(sheet)).toEqual(['Brew Edit your takeaway Take back', 'Brew Hide', 'Brew'])
@@ -119,8 +150,8 @@ it.each([{}, { chathamHouse: true }])('lets its author change a takeaway, and a 
 
 it('shows no name or avatar beside a takeaway under the Chatham House Rule', () => {
   const board = say(closed(withTopics(aBoard({ chathamHouse: true }))), 'ana', 'Brew')
-  expect(shownTo('mo', board, ClosingRound, { offersFollowUp: true })).not.toMatch(/\bAna\b|data-initials/)
-  expect(round('ana', board)).toBe('The whole hour Brew')
+  expect(shownTo('mo', board, Round, {})).not.toMatch(/\bAna\b|data-initials/)
+  expect(round('ana', board)).toBe('Takeaways The whole hour Brew')
 })
 
 it('lists remaining topics by their votes, parked ones too', () => {

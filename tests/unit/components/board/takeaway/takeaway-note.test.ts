@@ -1,7 +1,6 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 import { DiscussionBar } from '#components/board/bar/discussion-bar.tsx'
-import { ClosingRound } from '#components/board/closing/closing-round.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/current-topic-notes.tsx'
 import { EndedTopicNote } from '#components/board/takeaway/ended-topic-note.tsx'
 import { closingPileOf, endedTopicOf, wholeHour } from '#components/board/takeaway/topics-to-ask-about.ts'
@@ -18,6 +17,7 @@ import {
   withTopics,
 } from '#tests/unit/board/boards'
 import { storeOf } from '#tests/unit/components/board/support/board-store'
+import { Round } from '#tests/unit/components/board/support/closing-round'
 import { drawn, wordsOf } from '#tests/unit/components/board/support/render-with-dialogs'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -115,7 +115,7 @@ describe('the closing round', () => {
     return act(proposed, mo, { type: 'next-topic', id: `box of ${id}`, topicId: id }, end)
   }, onNaps())
   const words = (board: Board, who: 'ana' | 'bo' | 'mo' | null = 'ana', now = end) =>
-    wordsOf(drawn(board, who, createElement(ClosingRound, { offersFollowUp: true }), now))
+    wordsOf(drawn(board, who, createElement(Round, {}), now))
 
   it('asks about the whole hour, the last topic and one more, if they are visible and have no takeaway', () => {
     const lastAnswered = act(onFourth, bo, { type: 'add-line', topicId: 'rye', kind: 'takeaway', text: 'Dark' })
@@ -137,7 +137,7 @@ describe('the closing round', () => {
 
   it('has one field and one button, for a day and for those who took part', () => {
     const board = close(attended(onNaps()))
-    const html = drawn(board, 'ana', createElement(ClosingRound, { offersFollowUp: true }), end)
+    const html = drawn(board, 'ana', createElement(Round, {}), end)
 
     expect(html.match(/<textarea|<button/g)).toEqual(['<textarea', '<button'])
     expect(words(board)).toMatch(/^The whole hour 1 of 3 What’s your takeaway\? Skip/)
@@ -150,7 +150,7 @@ describe('the closing round', () => {
     const wordsAfterTakeaway = (who: 'ana' | 'mo') =>
       words(act(closed, by(who), { type: 'set-takeaway', text: 'Brew' }, end), who)
 
-    expect(wordsAfterTakeaway('ana')).toBe('The whole hour Brew Tea Green Naps')
-    expect(wordsAfterTakeaway('mo')).toBe('The whole hour Brew Naps')
+    expect(wordsAfterTakeaway('ana')).toBe('Takeaways The whole hour Brew Tea Green Naps')
+    expect(wordsAfterTakeaway('mo')).toBe('Takeaways The whole hour Brew Naps')
   })
 })
