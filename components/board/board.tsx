@@ -27,6 +27,7 @@ import { ChoosingLayout } from '#components/board/topics/choosing-layout.tsx'
 import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-context.tsx'
 import { FrequentTopicsProvider } from '#components/board/topics/frequent-topics-context.tsx'
 import { useReturnedVotesAnnouncement } from '#components/board/topics/merged-topics.tsx'
+import { RefusedTextList } from '#components/board/topics/refused-text-list.tsx'
 import { useLinkTarget } from '#components/board/topics/use-link-target.ts'
 import { useScrollToAddedTopic } from '#components/board/topics/use-scroll-to-added-topic.ts'
 import { useAutomaticDoneMark } from '#components/board/voting/use-voting.ts'
@@ -148,6 +149,7 @@ function BoardShell({ idea, notice, afterward, actions }: BoardShellProps): Reac
         <BoardNotices>
           {meeting && layout === 'choosing' ? <meeting.BegunAnswer /> : null}
           {meeting && layout !== 'discussion' ? <meeting.UnsentNote /> : null}
+          <RefusedTextList />
         </BoardNotices>
         {/* The bar comes before the topics in the HTML, as there may be hundreds of them. */}
         <BottomBar idea={idea}>{bar}</BottomBar>

@@ -2,6 +2,7 @@
 
 import { type FormEvent, type ReactNode, useId, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { isSavedOrKept } from '#components/board/live/command-outbox.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { submitOnEnter } from '#components/board/parts/growing-field.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
@@ -13,7 +14,7 @@ import { t } from '#lib/translation/t'
 
 const takeawayErrorKey = 'takeaway'
 
-/** The form that edits the viewer's takeaway. If saving fails, the text stays in the field. */
+/** The form that edits the viewer's takeaway. */
 export function EditTakeawayForm({ close }: { close: () => void }): ReactNode {
   const saved = useBoard(({ me }) => me?.takeaway?.text ?? '')
   const { run, store } = useBoardLive()
@@ -28,9 +29,7 @@ export function EditTakeawayForm({ close }: { close: () => void }): ReactNode {
 
     const tooLong = tooLongText(text, TEXT_LIMITS.note)
     if (tooLong) return store.refuse(takeawayErrorKey, { code: 'invalid', message: tooLong })
-    if (!(await run({ type: 'set-takeaway', text }, takeawayErrorKey)).ok) return
-
-    close()
+    if (isSavedOrKept(await run({ type: 'set-takeaway', text }, takeawayErrorKey))) close()
   }
 
   return (

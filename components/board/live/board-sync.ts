@@ -2,15 +2,17 @@ import { lateTakeawayCommandOf } from '#components/board/takeaway/late-takeaway.
 import { lateVoteRefusalOf } from '#components/board/voting/late-vote.ts'
 import { tabStorage } from '#components/ui/browser-storage.ts'
 import type { Id } from '#domains/board/model/state'
+import { t } from '#lib/translation/t'
 import { createBoardAutoJoiner } from './auto-join.ts'
 import type { BoardServer } from './board-api-client.ts'
 import { createBoardFetcher } from './board-fetcher.ts'
 import { isMembersOnlyRefusal } from './board-http-requests.ts'
 import { createBoardStream } from './board-stream.ts'
 import { createDisconnectionTracker } from './changes-while-away.ts'
-import { type CommandOutbox, createCommandOutbox } from './command-outbox.ts'
+import { type CommandOutbox, createCommandOutbox, type PendingCommand, type Refusal } from './command-outbox.ts'
 import { createLastSeenBoardStore } from './last-seen-board.ts'
 import type { Lifetime } from './lifetime.ts'
+import { createRefusedTexts } from './refused-texts.ts'
 import { createSavedCommandTracker } from './saved-commands.ts'
 import type { BoardClock } from './server-clock.ts'
 import { type BoardStore, viewerIdsOf } from './store.ts'
@@ -34,17 +36,25 @@ export function createBoardSync(options: Options) {
   const viewerIds = (): Id[] => viewerIdsOf(store.server().me, store.get().viewer)
   const reconnect = (): void => connection.restart(true)
   const autoJoiner = createBoardAutoJoiner(server, store, reconnect, clock.now)
+  const refusedTexts = createRefusedTexts(store, server.practice ? null : boardId)
+
+  function showRefusal({ place, command }: PendingCommand, answer: Refusal): boolean {
+    const refusal = lateVoteRefusalOf(command, answer) ?? autoJoiner.handleRefusal(answer)
+    const isKept = refusedTexts.keep(command, refusal.message)
+    if (isKept) store.announce(`${t('Not saved')}: ${refusal.message}`)
+    else store.refuse(place, refusal, command)
+
+    // The page stays, since the command's text comes back on it.
+    if (isMembersOnlyRefusal(answer)) connection.lockOut()
+    return isKept
+  }
 
   const outbox: CommandOutbox = createCommandOutbox({
     waitForPaint,
     send: server.send,
     onChange: store.setPending,
     replacementOf: lateTakeawayCommandOf,
-    onRefused: ({ place, command }, refusal) => {
-      store.refuse(place, lateVoteRefusalOf(command, refusal) ?? autoJoiner.handleRefusal(refusal), command)
-      // The page stays, since the command's form gets its text back.
-      if (isMembersOnlyRefusal(refusal)) connection.lockOut()
-    },
+    onRefused: showRefusal,
     onSaved: (version) => savedCommands.syncAfterSave(version),
     storage: server.practice ? null : tabStorage(),
     // Not translated: a key.
@@ -70,6 +80,7 @@ export function createBoardSync(options: Options) {
   function start(): () => void {
     lifetime.start()
     store.setPending(outbox.list(), false)
+    const stopFollowingAuthor = refusedTexts.start()
     frames.flushLeftovers()
     // A practice board restarts on each page load, so there is no last-seen state to remember.
     const stopTrackingSeen = server.practice ? undefined : lastSeenStore.start()
@@ -86,6 +97,7 @@ export function createBoardSync(options: Options) {
       stopWatchingWakeAndNetwork()
       stopWatchingPresses()
       stopTrackingSeen?.()
+      stopFollowingAuthor()
       connection.stop()
       outbox.stop()
     }
@@ -93,6 +105,7 @@ export function createBoardSync(options: Options) {
 
   return {
     outbox,
+    refusedTexts,
     autoJoiner,
     reconnect,
     refetchBoard,

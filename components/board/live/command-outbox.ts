@@ -21,7 +21,11 @@ export type SendResult =
   | { kind: 'refused'; refusal: Refusal }
   | { kind: 'again'; afterMs: number | null }
 
-export type Outcome = { ok: true } | { ok: false; refusal: Refusal }
+/** With `isKept`, the command's text is among the refused texts, so its form needn't keep it. */
+export type Outcome = { ok: true } | { ok: false; refusal: Refusal; isKept?: true }
+
+/** Whether a command's text is saved or kept. If not, it belongs in its field. */
+export const isSavedOrKept = (outcome: Outcome): boolean => outcome.ok || outcome.isKept === true
 
 export type OutboxOptions = {
   /** Resolves after the next paint, or on `stop`. The outbox waits, so that sending doesn't delay the optimistic update. */
@@ -31,7 +35,8 @@ export type OutboxOptions = {
   onChange(pending: readonly PendingCommand[], stuck: boolean): void
   /** A command with the same id to send instead of a refused one, if there is one. */
   replacementOf?(command: BoardCommand, refusal: Refusal): BoardCommand | null
-  onRefused(pending: PendingCommand, refusal: Refusal): void
+  /** Returns whether it has kept the command's text. */
+  onRefused(pending: PendingCommand, refusal: Refusal): boolean
   /** `version` is the board version that contains the command. */
   onSaved(version: number): void
   /** Storage that survives a reload. */
@@ -89,8 +94,8 @@ export function createCommandOutbox(port: OutboxOptions) {
   function refuse(item: PendingCommand, refusal: Refusal): void {
     setQueue(pending.filter((other) => other.command.id !== item.command.id))
     // The UI element that sent a command before a reload may be gone, so show its error at the top of the board.
-    port.onRefused(waiting.has(item.command.id) ? item : { ...item, place: 'board' }, refusal)
-    resolveCommand(item, { ok: false, refusal })
+    const isKept = port.onRefused(waiting.has(item.command.id) ? item : { ...item, place: 'board' }, refusal)
+    resolveCommand(item, { ok: false, refusal, ...(isKept && { isKept }) })
   }
 
   async function attemptSend(item: PendingCommand): Promise<void> {

@@ -7,6 +7,7 @@ import type { JoinRequest } from './join-request.ts'
 import type { ManualJoiner } from './manual-join.ts'
 import { phaseAfterPendingCommands } from './phase-after-pending-commands.ts'
 import { boardPlace } from './places.ts'
+import { type RefusedTexts, typedTextOf } from './refused-texts.ts'
 import type { BoardClock } from './server-clock.ts'
 import type { BoardStore } from './store.ts'
 
@@ -18,13 +19,16 @@ type Options = {
   store: BoardStore
   clock: BoardClock
   outbox: CommandOutbox
+  refusedTexts: RefusedTexts
   autoJoiner: AutoJoiner
   manualJoiner: ManualJoiner
   joinRequest: JoinRequest
 }
 
 /** Takes a command from a press to the outbox. It is checked first, and waits if the viewer has to join. */
-export function createCommandRunner({ store, clock, outbox, autoJoiner, manualJoiner, joinRequest }: Options) {
+export function createCommandRunner(options: Options) {
+  const { store, clock, outbox, refusedTexts, autoJoiner, manualJoiner, joinRequest } = options
+
   /** Sends a command and applies it optimistically. `place` is the key of the UI element that shows any error. */
   function run(draft: CommandDraft, place: string): Promise<Outcome> {
     const { me, viewer } = store.get()
@@ -42,7 +46,10 @@ export function createCommandRunner({ store, clock, outbox, autoJoiner, manualJo
     store.clearRefusal(place)
     // What this command has to say replaces the confirmation of a new topic.
     if (store.get().added && place === boardPlace) store.setAdded(null)
-    if (verdict.ok) return confirmNewTopic(command, outbox.add(command, place))
+    if (verdict.ok) {
+      refusedTexts.discard(typedTextOf(command))
+      return confirmNewTopic(command, outbox.add(command, place))
+    }
 
     // Also for a member: the page's own `not-admitted` means that the board wants a code or an RSVP, not that they signed out.
     const mustJoin = verdict.failure.code === 'not-admitted' && !store.get().signedOut

@@ -56,6 +56,7 @@ export function createBoardLive(
     awayAtPageTime: new Set(view.people.map(({ id }) => id).filter((id) => here && !here.includes(id))),
     run: runner.run,
     wouldAccept: runner.wouldAccept,
+    discardRefusedText: sync.refusedTexts.discard,
     refreshPresence: sync.refreshPresence,
     joinOnTyping: (): void => void manualJoiner.joinOnTyping(),
     join: manualJoiner.join,

@@ -56,6 +56,9 @@ export type Viewer = {
   writesNotes?: boolean
 }
 
+/** A note, topic, takeaway or edit that the server refused. No two have the same `text`. */
+export type RefusedText = { text: string; reason: string; command: BoardCommand }
+
 /** What the page shows: the server's view with pending commands applied, and the state of the connection. */
 export type BoardState = {
   /** The board's data. If the room is split into tables, it is narrowed to the viewer's table. */
@@ -76,6 +79,8 @@ export type BoardState = {
   stuck: boolean
   /** The latest refusal, keyed by the place on the page where it is shown. */
   refusals: Readonly<Record<string, Refusal>>
+  /** Oldest first. */
+  refusedTexts: readonly RefusedText[]
   connectionState: ConnectionState
   /** Number of participants with the board open. */
   present: number
@@ -158,6 +163,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     pending: [],
     stuck: false,
     refusals: {},
+    refusedTexts: [],
     connectionState: 'connecting',
     present: first.present,
     inRoom: first.inRoom ?? 0,
@@ -369,6 +375,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       const { [place]: refusal, ...refusals } = state.refusals
       if (refusal) setState({ refusals: { ...refusals, [boardPlace]: refusal } })
     },
+    setRefusedTexts: (refusedTexts: readonly RefusedText[]): void => setState({ refusedTexts }),
     setJoinFor: (joinFor: BoardCommand | null): void => setState({ joinFor }),
     setCupInSight: (isCupInSight: boolean): void => setState({ isCupInSight }),
     /** Shows and announces the confirmation for a new topic. Null hides the confirmation. */

@@ -24,7 +24,7 @@ type Props = {
   onSend?: (() => void) | undefined
 }
 
-/** The question, and the field for its answer. If saving fails, the text comes back. */
+/** The question, and the field for its answer. */
 export function AnswerForm({ topicId, titleId, isInUse, onSend }: Props): ReactNode {
   const live = useBoardLive()
   const { setDraft, setFocusedId } = useAnswers()
@@ -55,9 +55,8 @@ export function AnswerForm({ topicId, titleId, isInUse, onSend }: Props): ReactN
     setFocusedId(null)
     onSend?.()
     const outcome = await live.run({ type: 'add-line', kind: 'takeaway', topicId, text: text.trim() }, place)
-    if (!outcome.ok) return setDraft(topicId, text)
-
-    live.store.announce(t('Note saved.'))
+    if (outcome.ok) live.store.announce(t('Note saved.'))
+    else if (!outcome.isKept) setDraft(topicId, text)
   }
 
   return (

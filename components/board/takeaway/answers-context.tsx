@@ -8,6 +8,7 @@ import { noteDraftName } from '#components/board/topics/use-note-draft.ts'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import { hasRun, type Id } from '#domains/board/model/state'
 import type { BoardView, TopicView } from '#domains/board/view/view'
+import { refusedAnswerOf } from './refused-answer.ts'
 import { wholeHour } from './topics-to-ask-about.ts'
 
 /** The viewer's unsent answers to “What should we remember?” and “What’s your takeaway?”. */
@@ -32,7 +33,7 @@ export const answerKey = (boardId: Id, questionId: Id): string =>
 
 /** Keeps unsent answers while the board changes its layout, and in this tab's storage for a reload. */
 export function AnswersProvider({ children }: { children: ReactNode }): ReactNode {
-  const { store, boardId } = useBoardLive()
+  const { store, boardId, discardRefusedText } = useBoardLive()
   const who = useBoard(draftOwnerOf)
   const [drafts, setDrafts] = useState<Answers['drafts']>({})
   const [isRestored, setIsRestored] = useState(false)
@@ -46,6 +47,10 @@ export function AnswersProvider({ children }: { children: ReactNode }): ReactNod
   }, [who, boardId, store])
 
   function setDraft(questionId: Id, text: string): void {
+    // A refused answer that stayed in its field is replaced by what is typed there.
+    const refused = refusedAnswerOf(store.get(), questionId, drafts[questionId])
+    if (refused) discardRefusedText(refused.text)
+
     setDrafts((others) => ({ ...others, [questionId]: text }))
     storeTabDraft(draftKey(who, answerKey(boardId, questionId)), text)
   }

@@ -5,6 +5,7 @@ import { tooLongText } from '#components/board/parts/too-long.ts'
 import type { Id } from '#domains/board/model/state'
 import { TEXT_LIMITS } from '#domains/board/model/text-limits'
 import { answerKey, useAnswers } from './answers-context.tsx'
+import { refusedAnswerOf } from './refused-answer.ts'
 
 type Field = RefObject<HTMLTextAreaElement | null>
 
@@ -21,7 +22,8 @@ export function useAnswerField(questionId: Id) {
   const place = answerKey(boardId, questionId)
   const tooLong = tooLongText(text, TEXT_LIMITS.note)
   const refusal = useBoard(({ refusals }) => refusals[place]?.message)
-  const error = tooLong ?? refusal
+  const refused = useBoard((state) => refusedAnswerOf(state, questionId, text))
+  const error = tooLong ?? refusal ?? refused?.reason
 
   function onInput(): void {
     setDraft(questionId, field.current?.value ?? '')

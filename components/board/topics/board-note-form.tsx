@@ -3,6 +3,7 @@
 import { Pencil } from 'lucide'
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { isSavedOrKept } from '#components/board/live/command-outbox.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { linePlace } from '#components/board/live/places.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
@@ -36,7 +37,7 @@ type Props = {
 
 const emptyDraft: LineDraft = { kind: 'note', text: '' }
 
-/** Adds a note, or edits `line`. Calls `onDone` once it is saved. If saving fails, the text stays in the field. */
+/** Adds a note, or edits `line`. Calls `onDone` once it is saved, or among the refused texts. */
 export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props): ReactNode {
   const { run, store, boardId } = useBoardLive()
   const input = useRef<HTMLTextAreaElement>(null)
@@ -94,11 +95,12 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
       save(emptyDraft)
     }
 
-    if ((await run(noteCommandOf(typed, line), place)).ok) {
+    const outcome = await run(noteCommandOf(typed, line), place)
+    if (outcome.ok) {
       store.announce(t('Note saved.'))
       setSavedTo({ topicId: typed.topicId, shownId: topicId })
-      return onDone?.()
     }
+    if (isSavedOrKept(outcome)) return onDone?.()
 
     if (!field.isConnected) store.moveRefusalToBoard(place)
     if (field.value === '') storeDraft(typed)

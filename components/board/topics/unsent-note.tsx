@@ -3,6 +3,7 @@
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { mayWriteTakeaway } from '#components/board/closing/closed-board.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { isSavedOrKept } from '#components/board/live/command-outbox.ts'
 import { boardPlace } from '#components/board/live/places.ts'
 import { focusAtEnd } from '#components/board/parts/focus-fields.ts'
 import { GrowingField } from '#components/board/parts/growing-field.tsx'
@@ -53,7 +54,7 @@ function PostAsTakeawayForm({ begun, onPosted }: { begun: string; onPosted: () =
 
   async function post(event: FormEvent): Promise<void> {
     event.preventDefault()
-    if ((await run({ type: 'set-takeaway', text }, boardPlace)).ok) onPosted()
+    if (isSavedOrKept(await run({ type: 'set-takeaway', text }, boardPlace))) onPosted()
   }
 
   return (

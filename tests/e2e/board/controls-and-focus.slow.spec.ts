@@ -70,6 +70,8 @@ const test = base.extend<{ board: Awaited<ReturnType<typeof aBoard>> }>({
   },
 })
 
+const notSaved = (page: Page) => page.getByRole('region', { name: 'Not saved' })
+
 const laptop = { width: 1440, height: 900 }
 const phone = { width: 390, height: 844 }
 
@@ -500,8 +502,11 @@ for (const viewport of [laptop, { width: 390, height: 664 }])
 
     await page.reload()
     await expect(answerField(page)).toHaveValue('Green wins, and needs no milk')
+    const add = await button(page, 'Add').boundingBox()
     await button(page, 'Add').click()
     await expect(page.getByLabel('What’s your takeaway?')).toBeVisible()
+    // However late Add is pressed again, Skip isn't there.
+    expect((await button(page, 'Skip').boundingBox())?.x).toBeGreaterThan(add ? add.x + add.width : Infinity)
     await button(page, 'Skip').click()
     await expect(answerField(page)).toHaveAccessibleName('What should we remember? Naps')
     await expect
@@ -559,6 +564,12 @@ test('an answer that is left empty gives way, and one that is on its way outlast
     await button(page, 'Add').click()
     await expect(takeawayNote(page).locator('.refusal')).toBeVisible()
     await expect(wholeHour).toHaveValue('A good hour')
+    await expect(notSaved(page)).toBeHidden()
+
+    await page.reload()
+    await expect(wholeHour).toHaveValue('A good hour')
+    await expect(takeawayNote(page).locator('.refusal')).toHaveText('That didn’t work.')
+    await expect(notSaved(page)).toBeHidden()
   })
 
   await test.step('a double click counts once', async () => {
@@ -567,11 +578,82 @@ test('an answer that is left empty gives way, and one that is on its way outlast
     await page.getByRole('button', { name: /^One sentence on “.Tea/ }).click()
     expect(await board.saved()).toMatchObject({ closing: [{ text: 'A good hour' }] })
     expect(commands).toEqual(['set-takeaway'])
+    await expect(notSaved(page)).toBeHidden()
   })
 
   await answerField(page).fill('Green wins')
   await page.keyboard.press('Enter')
   await expect.poll(async () => (await board.saved()).lines.at(-1)).toMatchObject({ topicId, text: 'Green wins' })
+})
+
+test('every text that the server refuses comes back, once', async ({ page, board }) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await board.open('guest')
+  const texts = notSaved(page).getByRole('listitem')
+  const json = { code: 'invalid', title: 'That didn’t work.' }
+  const refuseNext = () => page.route('**/commands', (route) => route.fulfill({ status: 422, json }), { times: 1 })
+
+  await test.step('a topic is sent again as it was', async () => {
+    await refuseNext()
+    await topicField(page).fill('Biscuits')
+    await page.getByLabel('Post anonymously').check()
+    await topicField(page).press('Enter')
+    await expect(texts).toHaveText([/Biscuits.*That didn’t work\./])
+    await expect(topicField(page)).toHaveValue('')
+
+    await button(page, 'Try again').click()
+    await expect(page.getByText('Your topic, anonymous')).toBeVisible()
+    await expect(notSaved(page)).toBeHidden()
+  })
+
+  const field = page.getByLabel('Add a note to Tea')
+  await board.discuss()
+
+  await test.step('an edit leaves its dialog, and comes into view', async () => {
+    await field.fill('Black')
+    await untilSaved(page, () => field.press('Enter'))
+    await chooseInMore(page, 'Black', /^Edit/)
+    await refuseNext()
+    await page.getByRole('dialog').getByRole('textbox').fill('Black, with milk')
+    await button(page, 'Save').click()
+    await expect(page.getByRole('dialog')).toBeHidden()
+    await expectInSight(texts.getByText('Black, with milk'))
+    await button(page, 'Discard').click()
+  })
+
+  await test.step('notes that were on their way at the closing stay after a reload', async () => {
+    const boardHasClosed = Promise.withResolvers<void>()
+    await page.route('**/commands', (route) => boardHasClosed.promise.then(() => route.continue()))
+    for (const text of ['Green', 'White']) {
+      await field.fill(text)
+      await field.press('Enter')
+    }
+    await board.setPhase('closed')
+    boardHasClosed.resolve()
+
+    const both = [/Green.*This board is closed/, /White.*This board is closed/]
+    await expect(texts).toHaveText(both)
+    await page.reload()
+    await expect(texts).toHaveText(both)
+    await expect(page.getByRole('textbox')).toHaveValue('')
+    await expect(button(page, 'Try again')).toHaveCount(0)
+
+    await texts.last().getByRole('button', { name: 'Copy' }).click()
+    await expect(button(page, 'Copied')).toBeVisible()
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('White')
+  })
+
+  await test.step('a note can become the takeaway, which only sending takes off the list', async () => {
+    const takeaway = page.getByLabel('What’s your takeaway?')
+    await takeaway.fill('Green')
+    await takeaway.fill('White')
+    await expect(texts).toHaveCount(2)
+    await expect(takeawayNote(page).locator('.refusal')).toBeHidden()
+
+    await takeaway.press('Enter')
+    await expect(texts).toHaveText([/Green/])
+  })
 })
 
 test('a note that the closing interrupted can become the takeaway', async ({ page, board }) => {

@@ -35,7 +35,10 @@ function anOutbox(answers: SendResult[], more: Partial<OutboxOptions> = {}) {
     onChange: (pending) => {
       shown = pending
     },
-    onRefused: (_item, { code }) => refused.push(code),
+    onRefused: (_item, { code }) => {
+      refused.push(code)
+      return false
+    },
     onSaved: () => undefined,
     storage: aStorage(),
     keys: () => ['board 1'],
@@ -138,7 +141,13 @@ describe('the outbox', () => {
     void first.outbox.add(vote('a'), 'propose dialog')
     const no: SendResult = { kind: 'refused', refusal: { code: 'no-votes-left', message: 'None left.' } }
     const places: string[] = []
-    const { outbox } = anOutbox([no, no], { storage: keep, onRefused: ({ place }) => places.push(place) })
+    const { outbox } = anOutbox([no, no], {
+      storage: keep,
+      onRefused: ({ place }) => {
+        places.push(place)
+        return false
+      },
+    })
     outbox.start()
     await outbox.add(vote('b'), 'topic tea')
     expect(places).toEqual(['board', 'topic tea'])

@@ -6,19 +6,7 @@ import type { Board } from '#domains/board/model/state'
 import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import { noon, withTopics } from '#tests/unit/board/boards'
 import { shownTo } from '#tests/unit/components/board/support/render-for-viewer'
-
-/** A tab's storage. As in a browser, entries are properties of it. */
-function aStorage(): Storage {
-  const own = (value: unknown) => ({ value, enumerable: false })
-  const storage: Record<string, string> = {}
-  return Object.defineProperties(storage, {
-    getItem: own((key: string) => storage[key] ?? null),
-    setItem: own((key: string, text: string) => {
-      storage[key] = text
-    }),
-    removeItem: own((key: string) => delete storage[key]),
-  }) as unknown as Storage
-}
+import { aStorage } from '#tests/unit/components/board/support/tab-storage'
 
 beforeEach(() => {
   vi.stubGlobal('window', new EventTarget())
