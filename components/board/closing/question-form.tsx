@@ -13,6 +13,7 @@ import { useAnswers } from '#components/board/takeaway/answers-context.tsx'
 import { wholeHour } from '#components/board/takeaway/topics-to-ask-about.ts'
 import { useAnswerField } from '#components/board/takeaway/use-answer-field.ts'
 import { NoteVisibilityHint } from '#components/board/topics/note-visibility-hint.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#domains/board/model/state'
 import { t, tIn } from '#lib/translation/t'
@@ -59,7 +60,7 @@ export function QuestionForm({ id, titleId, isAnswered, onDone }: Props): ReactN
 
   const skipLabel = isAnswered ? tIn('question', 'Next') : tIn('question', 'Skip')
   return (
-    <form className="answer-form" {...formProps} onSubmit={handleSubmit}>
+    <form className={cx('answer-form', !answer && 'skips')} {...formProps} onSubmit={handleSubmit}>
       <h2 id={headingId} className="answer-question">
         {id === wholeHour ? t('What’s your takeaway?') : t('What should we remember?')}
       </h2>
