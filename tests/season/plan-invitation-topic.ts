@@ -6,6 +6,7 @@ import { ok } from '#lib/result'
 import { Breach } from '#tests/season/breach'
 import { post } from '#tests/season/browser'
 import { invitationTokens } from '#tests/season/inbox'
+import { meetingOf } from '#tests/season/meetings'
 import { inOrder, type Plan } from '#tests/season/plan'
 import { settle } from '#tests/season/step'
 import { stepAbout } from '#tests/season/steps-empty-seat'
@@ -31,6 +32,7 @@ const proposeFromInvitation = (name: Name) =>
 
     valued(await post(user, topicRoute, { token }, { topic: word.text }))
     user.link.admittedTo.add(event.id)
+    meetingOf(world, event).onBoard.add(name)
     plant(world, { ...word, typedIn: user })
     return ok(null)
   })
