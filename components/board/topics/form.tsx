@@ -2,7 +2,7 @@
 
 import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import type { Refusal } from '#components/board/live/command-outbox.ts'
+import { isSavedOrKept, type Refusal } from '#components/board/live/command-outbox.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { GrowingField } from '#components/board/parts/growing-field.tsx'
@@ -66,7 +66,7 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
     offerPopular(false)
     fill(clearsAtOnce ? emptyTopicDraft : typed)
 
-    if ((await sent).ok) return clearsAtOnce ? close?.() : discard()
+    if (isSavedOrKept(await sent)) return clearsAtOnce ? close?.() : discard()
 
     if (!fields.title.current) store.moveRefusalToBoard(place)
     // Put the text back, unless something new has been typed already.
