@@ -13,8 +13,9 @@ export function freshClone({ stops }: Bench): Promise<string> {
   return stops.open(copyFiles, remove, 60_000)
 }
 
-const lastRelease = { name: '0.13.0', commit: '1ed58fd9' }
+const lastRelease = { name: '0.14.0', commit: 'f259acd7' }
 const earlierReleases = [
+  { name: '0.13.0', commit: '1ed58fd9' },
   { name: '0.12.0', commit: '5cacc66c' },
   { name: '0.11.0', commit: '5a670c08' },
   { name: '0.10.0', commit: 'c78c82b9' },

@@ -75,6 +75,7 @@ const publicReleases = [
   '0.11.0',
   '0.12.0',
   '0.13.0',
+  '0.14.0',
 ]
 
 it.each(publicReleases)('opens a backup of %s with all rows, as a public site', async (release) => {
@@ -870,4 +871,27 @@ it('keeps which zone rules a site of 0.13.0 had', async () => {
   await open('0.13.0')
 
   expect(await db().zoneRules.findMany()).toMatchObject([{ version: '2026f' }])
+})
+
+describe.each([
+  ['backup', () => open('0.14.0')],
+  ['export', () => importExport('0.14.0')],
+])('the %s of 0.14.0', (_, load) => {
+  it('keeps its records, and doesn’t publish shared notes', async () => {
+    const { organizer } = await load()
+
+    await expectRecordsOf('0.14.0', 27, organizer)
+    const { slug } = await eventCalled('By link only')
+    expect(JSON.stringify(await getNotes(organizer, slug))).toContain('Clean the kettle monthly')
+    expect(await getNotes(visitor, slug)).toBeNull()
+  })
+})
+
+it('keeps the old words of a takeaway that was rewritten in 0.14.0', async () => {
+  const { organizer } = await open('0.14.0')
+
+  expect(valued(await getNotesForEditor(organizer, (await eventCalled('By link only')).id))).toMatchObject({
+    hiddenWords: ['Descale with vinegar'],
+    missing: [{ line: { text: 'Citric acid works better' } }],
+  })
 })
