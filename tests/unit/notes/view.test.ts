@@ -24,12 +24,24 @@ describe('the summary of notes in a list', () => {
     expect(excerptOf(tree('One, two, three'), 10)).toBe('One, two…')
   })
 
-  it('keeps lines apart, unless they end in punctuation', () => {
-    expect(excerptOf(tree('Ana runs\nBo reads\n\n- Tea\n  - Green\n- Naps'))).toBe(
+  it('keeps paragraphs and list items apart, unless they end in punctuation', () => {
+    expect(excerptOf(tree('Ana runs\n\nBo reads\n\n- Tea\n  - Green\n- Naps'))).toBe(
       'Ana runs · Bo reads · Tea · Green · Naps',
     )
     expect(excerptOf(tree('We said “no.”\nPlans:\n\n- Tea'))).toBe('We said “no.” Plans: Tea')
-    expect(excerptOf(tree('Ana runs\nBo reads'), 12)).toBe('Ana runs…')
+    expect(excerptOf(tree('Ana runs\n\nBo reads'), 12)).toBe('Ana runs…')
+    expect(excerptOf(tree('> Tea\n>\n> Naps\n\n1. Cups\n\n   Mugs\n\n2. Pots'))).toBe('Tea · Naps · Cups · Mugs · Pots')
+  })
+
+  it.each([
+    ['a paragraph', 'We talk about queues\nand retries'],
+    ['a paragraph with a forced break', 'We talk about queues  \nand retries'],
+    ['a list item', '- We talk about queues\n  and retries'],
+    ['a quote', '> We talk about *queues\n> and* retries'],
+    ['code', '```\nWe talk about queues\nand retries\n```'],
+    ['a table', '| We talk | about |\n| - | - |\n| queues | and retries |'],
+  ])('puts no dot between the lines of %s', (_, markdown) => {
+    expect(excerptOf(tree(markdown))).toBe('We talk about queues and retries')
   })
 })
 
