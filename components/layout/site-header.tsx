@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { cx } from '#components/ui/cx.ts'
+import { DetailsMenu } from '#components/ui/details-menu.tsx'
 import { ForgetBrowserForm } from '#components/ui/forget-browser-form.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { Link } from '#components/ui/link.tsx'
@@ -45,13 +46,11 @@ export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
         <AccountMenuOrSignIn person={person} />
       </nav>
       <SearchLink className="ms-auto min-w-11 shrink-0 lg:hidden" />
-      <details className="menu shrink-0 lg:hidden">
-        <summary className="button button-secondary min-h-11 px-4">
-          <span className="max-[26rem]:hidden">
-            <Icon of={Menu} />
-          </span>
-          {t('Menu')}
-        </summary>
+      <DetailsMenu
+        className="menu static lg:hidden"
+        summaryClass="button button-secondary min-h-11 px-4"
+        summary={<MenuLabel />}
+      >
         <nav aria-label={t('Site')} className="menu-sheet">
           {pages().map(({ label, href }) => (
             <NavLink key={href} href={href}>
@@ -75,7 +74,7 @@ export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
             <NavLink href={paths.signIn()}>{t('Sign in')}</NavLink>
           )}
         </nav>
-      </details>
+      </DetailsMenu>
     </HeaderBar>
   )
 }
@@ -100,6 +99,17 @@ function HeaderBar({ name, logoUrl, children }: Omit<Props, 'person'> & { childr
         {children}
       </div>
     </header>
+  )
+}
+
+function MenuLabel(): ReactNode {
+  return (
+    <>
+      <span className="max-[26rem]:hidden">
+        <Icon of={Menu} />
+      </span>
+      {t('Menu')}
+    </>
   )
 }
 

@@ -16,6 +16,8 @@ type Props = {
 export function DetailsMenu({ summary, summaryClass, className, children }: Props): ReactNode {
   const menu = useRef<HTMLDetailsElement>(null)
   const [open, setOpen] = useState(false)
+  // It may have been opened before the scripts arrived.
+  useEffect(() => setOpen(Boolean(menu.current?.open)), [])
   useEffect(() => {
     if (!open || !menu.current) return
 

@@ -20,6 +20,26 @@ test('the account menu opens by keyboard, closes with Escape, and returns the fo
   await expect(page).toHaveURL('/settings')
 })
 
+const phone = { width: 390, height: 664 }
+
+test('the phone’s menu closes with Escape and with a press outside', async ({ page }) => {
+  await page.setViewportSize(phone)
+  await page.goto('/events')
+  const opener = page.getByRole('banner').locator('summary', { hasText: 'Menu' })
+  const link = page.getByRole('banner').getByRole('link', { name: 'About' })
+
+  await opener.click()
+  await link.focus()
+  await page.keyboard.press('Escape')
+  await expect(link).toBeHidden()
+  await expect(opener).toBeFocused()
+
+  await opener.click()
+  await expect(link).toBeInViewport({ ratio: 1 })
+  await page.mouse.click(4, phone.height - 4)
+  await expect(link).toBeHidden()
+})
+
 test('the settings find a zone by city, confirm saving, and ask before signing out everywhere', async ({ page }) => {
   const complaints: string[] = []
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()))
@@ -49,6 +69,14 @@ test('the settings find a zone by city, confirm saving, and ask before signing o
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false })
+
+  test('the phone’s menu works', async ({ page }) => {
+    await page.setViewportSize(phone)
+    await page.goto('/')
+    await page.getByRole('banner').locator('summary', { hasText: 'Menu' }).click()
+    await page.getByRole('banner').getByRole('link', { name: 'About' }).click()
+    await expect(page).toHaveURL('/about')
+  })
 
   test('the account menu and the settings work', async ({ page }) => {
     await signInByApi(page.request, 'member')
