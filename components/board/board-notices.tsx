@@ -26,7 +26,7 @@ export function BoardNotices({ children }: { children: ReactNode }): ReactNode {
       ) : null}
       <noscript>
         <div className="board-notice">
-          <p>{t('JavaScript is off, so this page won’t update. Reload to see what’s new.')}</p>
+          <p>{t('Voting needs JavaScript, which is off. This page won’t update, so reload to see what’s new.')}</p>
           <ExportLinks />
         </div>
       </noscript>
