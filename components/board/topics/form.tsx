@@ -1,6 +1,7 @@
 'use client'
 
-import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'react'
+import { type FormEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
+import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Refusal } from '#components/board/live/command-outbox.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
@@ -40,6 +41,7 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
   const [first] = useState(() => ({ ...emptyTopicDraft, title: idea, ...store.get().index.topics.get(topicId ?? '') }))
   const { draft, isBegun, fields, read, fill, saveTyped } = useTopicDraft(first, !topicId)
   const [offersPopular, offerPopular] = useState(false)
+  const unanswered = useRef<CommandDraft | null>(null)
 
   // Not translated: a key.
   const place = topicId ? `edit ${topicId}` : `propose ${scope}`
@@ -54,6 +56,10 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
   useEffect(() => onWriting?.(isWriting), [isWriting, onWriting])
 
   async function send(typed: TopicDraft): Promise<void> {
+    // A second press finds the field empty, or still with the text that is on its way.
+    const command = topicCommandOf(typed, topicId, onlyTitle)
+    if ((busy && !typed.title.trim()) || hasSameJson(command, unanswered.current)) return
+
     const problem = problemOf(typed)
     if (problem) {
       store.refuse(place, { code: 'invalid', message: problem.message, fields: { [problem.field]: [problem.message] } })
@@ -62,11 +68,14 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
 
     // A visitor's text stays in the field while they are asked for their name.
     const clearsAtOnce = !topicId && store.get().me !== null
-    const sent = run(topicCommandOf(typed, topicId, onlyTitle), place)
+    const sent = run(command, place)
+    unanswered.current = command
     offerPopular(false)
     fill(clearsAtOnce ? emptyTopicDraft : typed)
 
-    if ((await sent).ok) return clearsAtOnce ? close?.() : discard()
+    const { ok } = await sent
+    unanswered.current = null
+    if (ok) return clearsAtOnce ? close?.() : discard()
 
     if (!fields.title.current) store.moveRefusalToBoard(place)
     // Put the text back, unless something new has been typed already.
