@@ -18,6 +18,8 @@ import { t, tIn } from '#lib/translation/t'
 /** Pause, +1 min and the Timer menu, as one group. At time's up, More time replaces the first two. */
 export function TimerButtons(): ReactNode {
   const isOver = useBoard((state) => currentThumbVoteOf(state) !== null)
+  // Kept here, since the items exist only while their menu is open.
+  const guard = usePressGuard(useBoard(({ view }) => view.current?.topicId ?? ''))
   const label = (
     <>
       <Icon of={Timer} size={18} />
@@ -30,7 +32,7 @@ export function TimerButtons(): ReactNode {
       <PauseOrMoreTimeButton isOver={isOver} />
       {isOver ? null : <MinuteButton />}
       <Dropdown side="above" label={label} buttonClassName={cx(buttonClass({ variant: 'secondary' }), 'timer-menu')}>
-        <TimerItems />
+        <TimerItems guard={guard} />
       </Dropdown>
     </div>
   )
@@ -45,7 +47,8 @@ function MinuteButton(): ReactNode {
   )
 }
 
-function TimerItems(): ReactNode {
+/** Like Next topic, the items that end a topic ignore a press that was meant for the topic before. */
+function TimerItems({ guard }: { guard: ReturnType<typeof usePressGuard> }): ReactNode {
   return (
     <>
       <ActionItem action="minute-more" icon={Plus}>
@@ -57,10 +60,10 @@ function TimerItems(): ReactNode {
       <ActionItem action="start-thumb-vote" icon={ThumbsUp}>
         {t('Start thumb vote')}
       </ActionItem>
-      <ActionItem action="skip" icon={SkipForward}>
+      <ActionItem action="skip" icon={SkipForward} {...guard}>
         {t('Skip topic')}
       </ActionItem>
-      <ActionItem action="finish" icon={Check}>
+      <ActionItem action="finish" icon={Check} {...guard}>
         {t('Finish topic')}
       </ActionItem>
     </>

@@ -1,8 +1,10 @@
 'use client'
 
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
+import { isWaiting } from '#components/board/parts/waiting-commands.ts'
 import { Button } from '#components/ui/button.tsx'
 import { t } from '#lib/translation/t'
 
@@ -15,19 +17,33 @@ type Props = {
   children?: ReactNode
 }
 
+/** Stays open until the answer to its command, also if that was sent from an earlier opening. */
 export function Confirmation({ text, choices, variant = 'danger', close, children }: Props): ReactNode {
+  const sent = useBoard((state) => choices.findLast(({ command }) => isWaiting(state, command))?.yes)
+  const waits = sent !== undefined
+  const [openedWaiting] = useState(waits)
+  useEffect(() => {
+    if (openedWaiting && !waits) close()
+  }, [openedWaiting, waits, close])
+
   return (
     <>
       <p>{text}</p>
       {children}
       <div className="flex flex-wrap gap-3">
         {choices.map(({ yes, command }) => (
-          <CommandButton key={yes} variant={variant} command={command} onClick={close}>
+          <CommandButton
+            key={yes}
+            variant={variant}
+            command={command}
+            aria-disabled={waits && yes !== sent}
+            onDone={close}
+          >
             {yes}
           </CommandButton>
         ))}
         <Button variant="secondary" onClick={close}>
-          {t('Cancel')}
+          {waits ? t('Close') : t('Cancel')}
         </Button>
       </div>
     </>

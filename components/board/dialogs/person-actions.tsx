@@ -40,6 +40,7 @@ function HideNameButton({ person: { id, name, hidden } }: Props): ReactNode {
       size="small"
       variant="secondary"
       place="people"
+      once
       command={{ type: hidden ? 'restore' : 'hide', what: 'person', targetId: id }}
       aria-label={hidden ? t('Restore name: {name}', { name }) : t('Hide name: {name}', { name })}
     >

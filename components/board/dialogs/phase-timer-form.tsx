@@ -3,7 +3,9 @@
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { boardPlace } from '#components/board/live/places.ts'
-import { Button } from '#components/ui/button.tsx'
+import { CommandButton, useIsCommandPending } from '#components/board/parts/command-button.tsx'
+import { SendButton } from '#components/board/parts/send-button.tsx'
+import { isWaiting } from '#components/board/parts/waiting-commands.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { t, tIn } from '#lib/translation/t'
 
@@ -21,10 +23,10 @@ export function parseTimerLength(text: string): number | null {
 export function PhaseTimerForm({ close }: { close: () => void }): ReactNode {
   const { run, store } = useBoardLive()
   const [error, setError] = useState<string | null>(null)
-  const start = (seconds: number): void => {
-    close()
-    void run({ type: 'start-clock', seconds }, boardPlace)
-  }
+  const busy = useIsCommandPending(
+    boardPlace,
+    (command) => command.type === 'start-clock' && !presetMinutes.includes(command.seconds / 60),
+  )
   const submitCustomLength = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const form = event.currentTarget
@@ -36,15 +38,21 @@ export function PhaseTimerForm({ close }: { close: () => void }): ReactNode {
       form.querySelector('input')?.focus()
       return
     }
-    form.reset()
-    start(seconds)
+
+    const command = { type: 'start-clock', seconds } as const
+    if (!isWaiting(store.get(), command)) void run(command, boardPlace).then(close)
   }
   return (
     <div className="clock-lengths">
       {presetMinutes.map((minutes) => (
-        <Button key={minutes} variant="secondary" onClick={() => start(minutes * 60)}>
+        <CommandButton
+          key={minutes}
+          variant="secondary"
+          command={{ type: 'start-clock', seconds: minutes * 60 }}
+          onDone={close}
+        >
           {t('{minutes} min', { minutes })}
-        </Button>
+        </CommandButton>
       ))}
       <form noValidate onSubmit={submitCustomLength} className="clock-own">
         <TextInput
@@ -55,9 +63,9 @@ export function PhaseTimerForm({ close }: { close: () => void }): ReactNode {
           autoComplete="off"
           errors={error ? [error] : []}
         />
-        <Button variant="secondary" type="submit">
+        <SendButton variant="secondary" busy={busy}>
           {tIn('verb', 'Start')}
-        </Button>
+        </SendButton>
       </form>
     </div>
   )

@@ -3,6 +3,7 @@
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
+import { isWaiting } from '#components/board/parts/waiting-commands.ts'
 import { BoardSettingsFields } from '#components/site/board-settings-fields.tsx'
 import { boardSettingsFormValuesOf } from '#components/site/board-settings-form-values.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
@@ -48,7 +49,11 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
       close()
       return
     }
-    const outcome = await run({ type: 'change-settings', settings }, 'settings')
+
+    const command = { type: 'change-settings', settings } as const
+    if (isWaiting(store.get(), command)) return
+
+    const outcome = await run(command, 'settings')
     if (outcome.ok) close()
     else showErrors(form, fieldErrorsOfRefusal(outcome.refusal, settings))
   }

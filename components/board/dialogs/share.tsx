@@ -1,14 +1,12 @@
 'use client'
 
 import { type IconNode, Link as LinkIcon, Lock, LockOpen, MonitorUp, QrCode as QrCodeIcon, RefreshCw } from 'lucide'
-import { type MouseEvent, type ReactNode, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import type { CommandDraft } from '#components/board/live/live-board.ts'
-import { isSecondClick } from '#components/board/parts/command-button.tsx'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { formatAdmissionCode, linkWithCode, withoutUrlScheme } from '#components/board/parts/labels-and-formatting.ts'
 import { openFailedRefusal } from '#components/board/parts/lazy-module-hook.ts'
-import { MenuButton } from '#components/board/parts/menu-items.tsx'
+import { CommandItem, MenuButton } from '#components/board/parts/menu-items.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { isModerator } from '#components/board/seat/people.ts'
 import { Button, ButtonLink } from '#components/ui/button.tsx'
@@ -166,20 +164,20 @@ function AddressAndCode({ address, code, withQrCode }: AddressProps): ReactNode 
 
 /** These leave the dialog open, which shows their result. */
 function AdmissionItems({ hasCode }: { hasCode: boolean }): ReactNode {
-  const { run } = useBoardLive()
   const locked = useBoard(({ view }) => view.locked)
-  const send = (command: CommandDraft) => (event: MouseEvent) => {
-    if (!isSecondClick(event)) void run(command, 'invite')
-  }
   return (
     <>
-      <MenuButton icon={locked ? LockOpen : Lock} onClick={send({ type: locked ? 'unlock-board' : 'lock-board' })}>
+      <CommandItem
+        icon={locked ? LockOpen : Lock}
+        place="invite"
+        command={{ type: locked ? 'unlock-board' : 'lock-board' }}
+      >
         {locked ? t('Unlock board') : t('Lock board')}
-      </MenuButton>
+      </CommandItem>
       {hasCode ? (
-        <MenuButton icon={RefreshCw} onClick={send({ type: 'renew-code' })}>
+        <CommandItem icon={RefreshCw} place="invite" command={{ type: 'renew-code' }}>
           {t('Change code')}
-        </MenuButton>
+        </CommandItem>
       ) : null}
     </>
   )

@@ -9,6 +9,7 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { BoardCommand } from '#domains/board/model/schema'
 import { type BoardAction, commandOfAction } from './actions.ts'
+import { isCommandFromDraft, isWaiting, needsAnswer } from './waiting-commands.ts'
 
 /** Whether a command that was sent from this `place` is still unsaved. `matches` filters the commands. */
 export function useIsCommandPending(place: string, matches: (command: BoardCommand) => boolean = () => true): boolean {
@@ -22,48 +23,68 @@ export function isSecondClick({ detail }: { detail: number }): boolean {
   return detail > 1
 }
 
-/** Whether a command was created from this draft, which means that it has all of the draft's values. */
-function isCommandFromDraft(command: BoardCommand, draft: CommandDraft): boolean {
-  const given = new Map<string, unknown>(Object.entries(command))
-  return Object.entries(draft).every(([key, value]) => given.get(key) === value)
-}
-
-export type CommandButtonProps = ComponentProps<typeof Button> & {
+type PressOptions = {
   /** Null disables the button, unless it has an `onClick`. */
   command: CommandDraft | null
-  place?: string
+  place?: string | undefined
   /** Ignores all clicks while busy. Use it if the button's command changes after each click. */
-  once?: boolean
-  /** Also accepts the second click of a double click, which is otherwise ignored. */
-  repeatable?: boolean
-  onSaved?: (() => void) | undefined
+  once?: boolean | undefined
+  /** Accepts every click: also the second of a double click, and one while the same command waits. */
+  repeatable?: boolean | undefined
 }
 
-/** A button that runs one command optimistically, and looks busy until the command is saved. */
-export function CommandButton({
-  command: draft,
-  place = boardPlace,
-  once = false,
-  repeatable = false,
-  onClick,
-  onSaved,
-  children,
-  ...rest
-}: CommandButtonProps): ReactNode {
-  const { run } = useBoardLive()
+/** The presses of a button or menu item that runs one command. It is `busy` until the command is saved. */
+export function useCommandPress({ command: draft, place = boardPlace, once, repeatable }: PressOptions) {
+  const { run, store } = useBoardLive()
   // A toggle's `command` prop flips right after a click. Remember the clicked command, to stay busy until it is saved.
   const [pressed, press] = useState<CommandDraft | null>(null)
   const busy = useIsCommandPending(place, (command) =>
     [draft, pressed].some((one) => one && isCommandFromDraft(command, one)),
   )
-  const isDisabled = Boolean(rest['aria-disabled']) || (!draft && !onClick)
+
+  function ignores(event: MouseEvent): boolean {
+    if (repeatable) return false
+    return isSecondClick(event) || (once && busy) || (draft !== null && isWaiting(store.get(), draft))
+  }
+
+  /** `onDone` follows the answer, whatever it is. It is called at once if the command needs none. */
+  async function send({ onSaved, onDone }: PressCallbacks): Promise<void> {
+    press(draft)
+    if (!draft) return
+
+    const outcome = run(draft, place)
+    if (needsAnswer(draft)) await outcome
+    onDone?.()
+    if ((await outcome).ok) onSaved?.()
+  }
+
+  return { busy, ignores, send }
+}
+
+type PressCallbacks = { onSaved?: (() => void) | undefined; onDone?: (() => void) | undefined }
+
+export type CommandButtonProps = ComponentProps<typeof Button> & PressOptions & PressCallbacks
+
+/** A button that runs one command optimistically, and looks busy until the command is saved. */
+export function CommandButton({
+  command,
+  place,
+  once,
+  repeatable,
+  onClick,
+  onSaved,
+  onDone,
+  children,
+  ...rest
+}: CommandButtonProps): ReactNode {
+  const { busy, ignores, send } = useCommandPress({ command, place, once, repeatable })
+  const isDisabled = Boolean(rest['aria-disabled']) || (!command && !onClick)
 
   function handleClick(event: MouseEvent<HTMLButtonElement>): void {
-    if (isDisabled || (!repeatable && isSecondClick(event)) || (once && busy)) return
+    if (isDisabled || ignores(event)) return
 
     onClick?.(event)
-    press(draft)
-    if (draft) void run(draft, place).then(({ ok }) => ok && onSaved?.())
+    void send({ onSaved, onDone })
   }
 
   return (

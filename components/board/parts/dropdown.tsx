@@ -34,6 +34,9 @@ export function Dropdown({ label, buttonClassName, side, children }: Props): Rea
 
   // The button takes the focus first, so that a dialog opened by an item returns the focus to it.
   function close(): void {
+    // A late answer must not take the focus from someone who has left the menu.
+    if (button.current?.getAttribute('aria-expanded') !== 'true') return
+
     setOpen(false)
     button.current?.focus()
   }

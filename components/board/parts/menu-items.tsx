@@ -2,14 +2,14 @@
 
 import type { IconNode } from 'lucide'
 import { type ComponentProps, createContext, type MouseEvent, type ReactNode, use } from 'react'
-import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
-import { boardPlace } from '#components/board/live/places.ts'
+import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { BoardAction } from './actions.ts'
-import { isSecondClick, useActionCommand } from './command-button.tsx'
+import { isSecondClick, useActionCommand, useCommandPress } from './command-button.tsx'
 import { type DialogRequest, useDialog } from './dialog-context.ts'
+import { needsAnswer } from './waiting-commands.ts'
 
 /** Closes the dropdown or the dialog around a menu. */
 export const CloseMenuContext = createContext<() => void>(() => undefined)
@@ -39,9 +39,27 @@ export function MenuItem({ onPress, ...rest }: ItemProps & { onPress: () => void
   return <MenuButton {...rest} onClick={press} />
 }
 
-export function CommandItem({ command, ...rest }: ItemProps & { command: CommandDraft }): ReactNode {
-  const { run } = useBoardLive()
-  return <MenuItem {...rest} onPress={() => void run(command, boardPlace)} />
+type CommandItemProps = ItemProps & {
+  command: CommandDraft
+  /** Where its dialog shows a refusal. With one, the dialog stays open. */
+  place?: string
+}
+
+/** Runs a command. Its menu stays open until the answer, so that the item can show that it waits. */
+export function CommandItem({ command, place, children, ...rest }: CommandItemProps): ReactNode {
+  const close = use(CloseMenuContext)
+  const { busy, ignores, send } = useCommandPress({ command, place, once: needsAnswer(command) })
+
+  function press(event: MouseEvent): void {
+    if (!rest['aria-disabled'] && !ignores(event)) void send(place ? {} : { onDone: close })
+  }
+
+  return (
+    <MenuButton {...rest} aria-busy={busy} onClick={press}>
+      {children}
+      <BusyDots on={busy} />
+    </MenuButton>
+  )
 }
 
 /** Left out while its action doesn't apply. */

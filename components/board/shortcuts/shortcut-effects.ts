@@ -4,9 +4,9 @@ import type { BoardState } from '#components/board/live/store.ts'
 import { commandOfAction, isBoardAction, undoableActOf, undoOfferMs } from '#components/board/parts/actions.ts'
 import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
 import { focusNoteField, startProposing } from '#components/board/parts/focus-fields.ts'
+import { isWaiting } from '#components/board/parts/waiting-commands.ts'
 import { isModerator, mayPropose } from '#components/board/seat/people.ts'
 import { castVote, ownVoteCount, takeVoteBack } from '#components/board/voting/use-voting.ts'
-import { pressGuardMs } from '#components/ui/use-just-changed.ts'
 import type { Instant } from '#domains/board/model/state'
 import { isNextTopicEntry } from '#domains/board/rules/going-back'
 import { grabCard } from './grab-card.ts'
@@ -28,10 +28,13 @@ export function effectOfShortcut(
 ): Effect | null {
   const state = live.store.get()
 
-  if (action === 'next-topic' && hasTopicJustStarted(state, live.clock.now())) return null
+  if (action === 'next-topic' && hasTopicJustStarted(state, from.ownerDocument)) return null
   if (isBoardAction(action) || action === 'undo') {
     const command = action === 'undo' ? undoCommandOf(state, live.clock.now()) : commandOfAction(action, state)
-    return command && (() => void live.run(command, boardPlace))
+    // Like +1 min, the keys for minutes are meant to be pressed repeatedly.
+    if (!command || (command.type !== 'extend-timebox' && isWaiting(state, command))) return null
+
+    return () => void live.run(command, boardPlace)
   }
   if (!openDialog) return null
 
@@ -53,11 +56,11 @@ export function effectOfShortcut(
   }
 }
 
-/** Like its button, Next topic ignores a press that was meant for the topic before. */
-function hasTopicJustStarted({ view }: BoardState, now: Instant): boolean {
+/** Next topic ignores a press that was meant for the topic before. Only its button knows when this screen got the new one. */
+function hasTopicJustStarted({ view }: BoardState, page: Document): boolean {
   // A topic's first timebox has the id of the command that started it.
-  const start = view.acts.findLast((act) => isNextTopicEntry(act) && act.id === view.current?.timebox.id)
-  return start !== undefined && now - start.at < pressGuardMs
+  const followsAnother = view.acts.some((act) => isNextTopicEntry(act) && act.id === view.current?.timebox.id)
+  return followsAnother && page.querySelector('.next-step[data-just-changed]') !== null
 }
 
 function undoCommandOf(state: BoardState, now: Instant): CommandDraft | null {

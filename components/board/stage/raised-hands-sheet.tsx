@@ -65,7 +65,7 @@ function RaisedHandButtons({
         variant="secondary"
         command={{ type: 'call-on', topicId, participantId }}
         aria-label={t('Call on {name}', { name })}
-        onClick={close}
+        onDone={close}
       >
         {t('Call on')}
       </CommandButton>

@@ -317,6 +317,94 @@ test('a discussed topic goes back to the list, gets a new title there, and a ski
   await expect(page.getByRole('button', { name: /^Undo: You parked the topic/ })).toBeVisible()
 })
 
+/** Holds back the page's commands, as a stalled connection does. Returns a function that lets them through. */
+async function stallCommands(page: Page): Promise<() => void> {
+  const { promise, resolve } = Promise.withResolvers<void>()
+  await page.route('**/commands', (route) => promise.then(() => route.continue()))
+  return resolve
+}
+
+test('a command shows that it waits, and a second press does no harm', async ({ page, board }) => {
+  await board.open('moderator')
+  const commands = recordCommands(page)
+
+  await test.step('Propose', async () => {
+    const resume = await stallCommands(page)
+    await topicField(page).fill('Cups')
+    for (const _press of [1, 2]) await button(page, 'Propose').click()
+    await expect(topicField(page)).not.toHaveAttribute('aria-invalid', 'true')
+
+    resume()
+    await expect(button(page, 'Propose')).toHaveAttribute('aria-busy', 'false')
+    await button(page, 'Propose').click()
+    await expect(topicField(page)).toHaveAccessibleDescription(/Enter a topic first/)
+  })
+
+  await test.step('a menu stays open until the answer, and then takes the same command again', async () => {
+    await board.discuss()
+    const resume = await stallCommands(page)
+    const item = button(page, 'Add a minute')
+    await button(page, 'Timer').click()
+    await item.click()
+    await expect(item).toHaveAttribute('aria-busy', 'true')
+    await item.click()
+
+    resume()
+    await expect(item).toBeHidden()
+    await expect(button(page, 'Timer')).toBeFocused()
+    await chooseInTimer(page, 'Add a minute')
+    await expect(item).toBeHidden()
+  })
+
+  await test.step('a late answer leaves the focus where it is', async () => {
+    const resume = await stallCommands(page)
+    await button(page, 'Timer').click()
+    await button(page, 'Skip topic').click()
+    const note = page.getByLabel(/^Add a note to/)
+    await note.focus()
+
+    await untilSaved(page, async () => resume())
+    await expect(page.locator('.stage-note')).toContainText(/^Discussing now\s*Naps/)
+    await expect(note).toBeFocused()
+  })
+
+  await test.step('Skip ignores a press that was meant for the topic before', async () => {
+    const { current } = await board.saved()
+    await button(page, 'Timer').click()
+    await expect(button(page, 'Skip topic')).toBeEnabled()
+    // The page presses by itself, since a busy machine could miss the second.
+    await button(page, 'Skip topic').evaluate((item: HTMLElement) => {
+      const observer = new MutationObserver(() => {
+        if (!document.querySelector('.next-step[data-just-changed]')) return
+        observer.disconnect()
+        item.click()
+        item.dataset.pressed = ''
+      })
+      observer.observe(document.body, { attributes: true, subtree: true })
+    })
+    await board.moderate({ type: 'unpark-topic', topicId: board.topicId })
+    await board.moderate({ type: 'next-topic', timeboxId: current.timebox.id, topicId: board.topicId })
+    await expect(button(page, 'Skip topic')).toHaveAttribute('data-pressed')
+  })
+
+  await test.step('a confirmation can be left while it waits, and closes with the answer', async () => {
+    const resume = await stallCommands(page)
+    const yes = button(page, 'Start closing round')
+    await choosePhase(page, 'Closing round…')
+    await yes.click()
+    await expect(yes).toHaveAttribute('aria-busy', 'true')
+    await page.keyboard.press('Escape')
+    await choosePhase(page, 'Closing round…')
+    await yes.click()
+
+    resume()
+    await expect(page.getByRole('dialog')).toBeHidden()
+    await expect(page.getByRole('button', { name: /^Undo/ })).toBeVisible()
+  })
+
+  expect(commands).toEqual(['propose', 'extend-timebox', 'extend-timebox', 'next-topic', 'set-phase'])
+})
+
 test('a note that wasn’t sent in a rehearsal is gone after Start over', async ({ page, board }) => {
   await postponeMeeting(board.id)
   await board.discuss()

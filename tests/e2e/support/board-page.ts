@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 
 // Parts of a board's page, and steps that lead through a menu.
 
@@ -11,6 +11,12 @@ export function bottomBar(page: Page): Locator {
   return page.getByRole('region', { name: 'What to do now' })
 }
 
+/** A menu stays open until its command is answered, so this waits for that. */
+async function choose(menu: Locator, name: string | RegExp): Promise<void> {
+  await menu.getByRole('button', { name }).click()
+  await expect(menu.locator('.menu-item[aria-busy="true"]')).toHaveCount(0)
+}
+
 export async function openMenu(page: Page): Promise<Locator> {
   await page.getByRole('button', { name: 'Menu', exact: true }).click()
   return page.getByRole('dialog', { name: 'Menu' })
@@ -18,7 +24,7 @@ export async function openMenu(page: Page): Promise<Locator> {
 
 export async function chooseInMenu(page: Page, name: string): Promise<void> {
   const menu = await openMenu(page)
-  await menu.getByRole('button', { name }).click()
+  await choose(menu, name)
 }
 
 /** Presses the ⋯ of the topic, note or takeaway with this text. Between topics, the stage repeats the next topic's. */
@@ -30,12 +36,12 @@ export async function openMore(page: Page, text: string): Promise<Locator> {
 
 export async function chooseInMore(page: Page, text: string, name: string | RegExp): Promise<void> {
   const sheet = await openMore(page, text)
-  await sheet.getByRole('button', { name }).click()
+  await choose(sheet, name)
 }
 
 export async function chooseInTimer(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Timer', exact: true }).click()
-  await page.locator('.dropdown-items').getByRole('button', { name }).click()
+  await choose(page.locator('.dropdown-items'), name)
 }
 
 /** Switches the phase, or closes or reopens the board: by the header's pill, or by Menu in a narrow window. */
@@ -43,5 +49,5 @@ export async function choosePhase(page: Page, name: string): Promise<void> {
   if ((page.viewportSize()?.width ?? 0) < 1024) return chooseInMenu(page, name)
 
   await page.getByRole('button', { name: 'Phase of the board' }).click()
-  await page.locator('.dropdown-items').getByRole('button', { name }).click()
+  await choose(page.locator('.dropdown-items'), name)
 }

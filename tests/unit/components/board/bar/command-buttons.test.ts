@@ -1,13 +1,17 @@
 import { type ComponentProps, createElement, type FunctionComponent, isValidElement, type ReactNode } from 'react'
 import { afterAll, expect, it, vi } from 'vitest'
 import { DiscussionBar } from '#components/board/bar/discussion-bar.tsx'
+import { CloseBoardConfirmation } from '#components/board/dialogs/close-board.tsx'
+import { Confirmation } from '#components/board/dialogs/confirm.tsx'
 import { PersonActions } from '#components/board/dialogs/person-actions.tsx'
+import { PhaseTimerForm } from '#components/board/dialogs/phase-timer-form.tsx'
 import { ShareSheet } from '#components/board/dialogs/share.tsx'
 import { PhaseItems } from '#components/board/header/phase-menu.tsx'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardLive, CommandDraft } from '#components/board/live/live-board.ts'
 import { boardPlace } from '#components/board/live/places.ts'
 import { RaisedHandsSheet } from '#components/board/stage/raised-hands-sheet.tsx'
+import { TopicSheet } from '#components/board/topics/topic-sheet.tsx'
 import { VoteButton } from '#components/board/voting/vote-button.tsx'
 import { DoneVotingButton } from '#components/board/voting/voting-progress.tsx'
 import type { BoardCommand } from '#domains/board/model/schema'
@@ -86,6 +90,8 @@ function inHands<P extends object>(
   return {
     click,
     sent: () => live?.store.get().pending.map(({ command: { id: _id, ...order } }) => order) ?? [],
+    ids: () => live?.store.get().pending.map(({ command }) => command.id),
+    places: () => live?.store.get().pending.map(({ place }) => place) ?? [],
     refused: () => Object.values(live?.store.get().refusals ?? {}).map(({ code }) => code),
     named: (name: string) => buttons.some((button) => nameOf(button) === name),
     busy: () => buttons.filter((button) => button['aria-busy'] === true).map(nameOf),
@@ -99,14 +105,14 @@ const talking = ['ana', 'bo'].reduce(
 const voting = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'voting' })
 const stacking = act(withTopics(aBoard({ stacking: true })), by('mo'), { type: 'set-phase', phase: 'voting' })
 const tea = { topicId: 'tea', title: 'Tea', isUnavailable: false }
-const hands = { close: () => undefined }
+const inDialog = { close: () => undefined }
 
 it('sends one command for a double click, whose second half may hit what has taken its place', () => {
   const tries = [
     { name: 'Pause', page: () => inHands('mo', talking, DiscussionBar, {}) },
     { name: 'Take off a minute', page: () => inHands('mo', talking, DiscussionBar, {}) },
     { name: 'Next topic', page: () => inHands('mo', talking, Bar, { of: DiscussionBar }) },
-    { name: 'Lower Ana’s hand', page: () => inHands('mo', talking, RaisedHandsSheet, hands) },
+    { name: 'Lower Ana’s hand', page: () => inHands('mo', talking, RaisedHandsSheet, inDialog) },
     { name: 'Raise hand', page: () => inHands('mo', talking, DiscussionBar, {}) },
     { name: 'Lock board', page: () => inHands('mo', voting, ShareSheet, {}) },
     { name: 'I’m done', page: () => inHands('ana', voting, DoneVotingButton, {}) },
@@ -122,6 +128,50 @@ it('sends one command for a double click, whose second half may hit what has tak
     keyed.click(name, 0)
     expect([name, keyed.sent().length]).toEqual([name, 1])
   }
+})
+
+const bo = { id: 'bo', name: 'Bo', guest: false }
+
+function menuOf<P extends object>(board: Board, part: FunctionComponent<P>, props: P) {
+  return (underWay?: UnderWay) => inHands('mo', board, part, props, underWay)
+}
+
+it.each([
+  ...['Add a minute', 'Take off a minute', 'Start thumb vote', 'Skip topic', 'Finish topic', 'Pause'].map(
+    (name) => [name, menuOf(talking, DiscussionBar, {})] as const,
+  ),
+  ['Collecting', menuOf(voting, PhaseItems, {})],
+  ['Start closing round', menuOf(talking, CloseBoardConfirmation, inDialog)],
+  ['Park Naps', menuOf(voting, TopicSheet, { topicId: 'naps' })],
+  ['Make moderator: Bo', menuOf(voting, PersonActions, { person: bo })],
+  ['Call on Bo', menuOf(talking, RaisedHandsSheet, inDialog)],
+  ['Lock board', menuOf(voting, ShareSheet, {})],
+  ['2 min', menuOf(voting, PhaseTimerForm, inDialog)],
+] as const)('sends “%s” once while it waits, and shows that, also in a menu that was opened again', (name, open) => {
+  const first = open()
+  for (const _press of [1, 2]) first.click(name, 1)
+  expect(first.sent()).toHaveLength(1)
+
+  const again = open([{ command: first.sent()[0] as CommandDraft, place: first.places()[0] ?? '' }])
+  again.click(name, 1)
+  expect(again.busy()).toContain(name)
+  expect(again.ids()).toEqual(['c0'])
+})
+
+it('takes one answer to a confirmation, and doesn’t offer to cancel one that was sent', () => {
+  const command = { type: 'remove-participant', participantId: 'bo' } as const
+  const choices = [
+    { yes: 'Remove', command },
+    { yes: 'Remove all', command: { ...command, words: true as const } },
+  ]
+  const question = inHands('mo', voting, Confirmation, { text: '', choices, ...inDialog }, [
+    { command, place: boardPlace },
+  ])
+
+  question.click('Remove all', 1)
+
+  expect(question.ids()).toEqual(['c0'])
+  expect([question.named('Cancel'), question.named('Close')]).toEqual([false, true])
 })
 
 it('accepts each click on a button that is meant to be pressed repeatedly', () => {
@@ -141,11 +191,10 @@ it('shows progress on the pressed button only, not on others at the same place',
     ...underWay: UnderWay
   ) => inHands(who, board, part, props, underWay).busy()
   const three = act(withTopics(), site, { type: 'join', participantId: 'cy', personId: 'person-cy', name: 'Cy' })
-  const bo = { id: 'bo', name: 'Bo', guest: false }
   const make = { command: { type: 'make-moderator' as const, participantId: 'bo' }, place: 'people' }
   expect(busy('mo', three, [PersonActions, { person: bo }], make)).toEqual(['Make moderator: Bo'])
   const call = { command: { type: 'call-on' as const, topicId: 'tea', participantId: 'bo' }, place: boardPlace }
-  expect(busy('mo', talking, [RaisedHandsSheet, hands], call)).toEqual(['Call on Bo'])
+  expect(busy('mo', talking, [RaisedHandsSheet, inDialog], call)).toEqual(['Call on Bo'])
   const next = {
     command: { type: 'next-topic' as const, timeboxId: 'box', topicId: 'naps' },
     place: boardPlace,

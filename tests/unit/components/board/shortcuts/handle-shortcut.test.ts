@@ -1,8 +1,10 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
+import { boardPlace } from '#components/board/live/places.ts'
 import { createShortcutHandler } from '#components/board/shortcuts/handle-shortcut.ts'
 import type { ShortcutContext } from '#components/board/shortcuts/shortcut-effects.ts'
 import { setShortcutsEnabled, shortcuts } from '#components/board/shortcuts/shortcut-keys.ts'
+import type { BoardCommand } from '#domains/board/model/schema'
 import type { Board } from '#domains/board/model/state'
 import { act, by, discussingTea, minutes, noon, seconds, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 import { storeOf } from '#tests/unit/components/board/support/board-store'
@@ -23,6 +25,9 @@ class AnElement extends EventTarget {
   blur = vi.fn()
   scrollIntoView = vi.fn()
 
+  get ownerDocument(): AnElement {
+    return this.parent?.ownerDocument ?? this
+  }
   /** Adds a child that these selectors match. */
   add(...selectors: string[]): AnElement {
     const child = Object.assign(new AnElement(), { selectors, parent: this })
@@ -75,7 +80,7 @@ function aPage(who = 'mo', board = discussingTea(), now = noon) {
     return preventDefault.mock.calls.length > 0
   }
   const track = (type: string, target: AnElement) => handler.trackField({ type, target } as unknown as Event)
-  return { body, tea, naps, done, press, track }
+  return { body, tea, naps, done, press, track, store: live.store }
 }
 
 const talking = act(discussingTea(), by('bo'), { type: 'raise-hand', participantId: 'bo' })
@@ -156,6 +161,35 @@ it('acts once, however long the key is held', () => {
   const { press, body, done } = aPage()
   expect(press('g')).toBe(true)
   press('g', body, true)
+  expect(done).toHaveLength(1)
+})
+
+it.each([
+  ['n', 1],
+  ['a', 1],
+  ['z', 1],
+  ['+', 2],
+  ['-', 2],
+])('sends the command of %s this often if it is pressed again while it waits: %i', (key, count) => {
+  const { press, done, store } = aPage('mo', talking)
+  press(key)
+  const command = { id: 'first', ...done[0] } as BoardCommand
+  store.setPending([{ command, place: boardPlace, state: 'sending', version: null }], false)
+
+  press(key)
+
+  expect(done).toHaveLength(count)
+})
+
+it('ignores N for as long as its button does, however late the next topic arrived', () => {
+  const onNaps = act(discussingTea(), by('mo'), { type: 'next-topic', topicId: 'naps' })
+  const { press, body, done } = aPage('mo', onNaps, noon + seconds(2))
+  const button = body.add('.next-step[data-just-changed]')
+  press('n')
+  expect(done).toEqual([])
+
+  button.selectors = []
+  press('n')
   expect(done).toHaveLength(1)
 })
 
