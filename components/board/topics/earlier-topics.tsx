@@ -121,7 +121,7 @@ function EarlierTopicItem({ topic }: { topic: EarlierTopic }): ReactNode {
         aria-busy={busy}
         aria-label={mine ? t('Bring back {title}', { title }) : t('Bring up {title}', { title })}
         onClick={(event) => {
-          if (!isSecondClick(event)) void carryIn()
+          if (!busy && !isSecondClick(event)) void carryIn()
         }}
       >
         {mine ? t('Bring it back') : t('Bring it up')}

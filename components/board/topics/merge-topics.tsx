@@ -5,6 +5,7 @@ import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate, voteCountText } from '#components/board/parts/labels-and-formatting.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#domains/board/model/state'
@@ -32,7 +33,7 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
 
   async function merge(event: FormEvent): Promise<void> {
     event.preventDefault()
-    if (!into) return
+    if (!into || merging) return
     const outcome = await run({ type: 'merge-topics', topicId, intoId: into.id }, 'merge')
     if (!outcome.ok) return
     close()
@@ -87,8 +88,9 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
       </fieldset>
       <RefusalMessage place="merge" />
       <div className="flex flex-wrap gap-3">
-        <Button type="submit" aria-disabled={into ? undefined : true}>
+        <Button type="submit" aria-busy={merging} aria-disabled={into ? undefined : true}>
           {t('Merge')}
+          <BusyDots on={merging} />
         </Button>
         <Button variant="secondary" onClick={close}>
           {t('Cancel')}

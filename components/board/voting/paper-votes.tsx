@@ -2,7 +2,9 @@
 
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { SendButton } from '#components/board/parts/send-button.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { t } from '#lib/translation/t'
 import { CountStepper } from './count-stepper.tsx'
@@ -23,9 +25,11 @@ export function PaperVotesForm({ close }: { close: () => void }): ReactNode {
   const topics = view.topics.filter(({ status }) => status === 'open')
   const [changes, setChanges] = useState<PaperChanges>({ votes: new Map() })
   const count = paperCountAfter(view, changes)
+  const busy = useIsCommandPending(place)
 
   async function save(event: FormEvent): Promise<void> {
     event.preventDefault()
+    if (busy) return
 
     for (const command of diffPaperVotesToCommands(paperVoteCountsOf(view), count))
       if (!(await run(command, place)).ok) return
@@ -57,7 +61,7 @@ export function PaperVotesForm({ close }: { close: () => void }): ReactNode {
           onChange={(voters) => setChanges({ ...changes, voters })}
         />
         <RefusalMessage place={place} />
-        <Button type="submit">{t('Save')}</Button>
+        <SendButton busy={busy}>{t('Save')}</SendButton>
         <Button variant="secondary" onClick={close}>
           {t('Cancel')}
         </Button>
