@@ -56,6 +56,7 @@ export function ClosedSummary({ children }: { children?: ReactNode }): ReactNode
       {isEarly && !cancelled ? <ClosedEarlyNotice offersFollowUp={offersFollowUp} /> : null}
       <ClosingRound
         pile={pile}
+        mayWrite={mayWrite}
         offersFollowUp={offersFollowUp}
         seatOffer={offersFollowUp && nextSeat ? <NextSeatOffer {...nextSeat} /> : null}
         notesOffer={offersFollowUp && offersNotesByEmail(event) ? children : null}

@@ -19,11 +19,10 @@ export function useMayWriteTakeaway(): boolean {
   return useBoard((state) => mayWriteTakeaway(state, pageTime))
 }
 
-type Props = { pile: Pile; offersFollowUp: boolean; seatOffer?: ReactNode; notesOffer?: ReactNode }
+type Props = { pile: Pile; mayWrite: boolean; offersFollowUp: boolean; seatOffer?: ReactNode; notesOffer?: ReactNode }
 
 /** The closing round on the café table: a pile of questions, and after it the viewer's own sentences. */
-export function ClosingRound({ pile, offersFollowUp, seatOffer, notesOffer }: Props): ReactNode {
-  const mayWrite = useMayWriteTakeaway() && offersFollowUp
+export function ClosingRound({ pile, mayWrite, offersFollowUp, seatOffer, notesOffer }: Props): ReactNode {
   const hasTakeaways = useBoard(({ view }) => Boolean(view.closing?.length))
   const hasJustTurned = useJustChanged(pile.ids[0] ?? '', doubleTapMs)
 

@@ -38,13 +38,14 @@ export function createBoardSync(options: Options) {
   const autoJoiner = createBoardAutoJoiner(server, store, reconnect, clock.now)
   const refusedTexts = createRefusedTexts(store, server.practice ? null : boardId)
 
-  function showRefusal({ place, command }: PendingCommand, answer: Refusal): boolean {
+  /** Returns whether the command's text was kept. Otherwise the refusal shows at the command's place. */
+  function handleRefusal({ place, command }: PendingCommand, answer: Refusal): boolean {
     const refusal = lateVoteRefusalOf(command, answer) ?? autoJoiner.handleRefusal(answer)
     const isKept = refusedTexts.keep(command, refusal.message)
     if (isKept) store.announce(`${t('Not saved')}: ${refusal.message}`)
     else store.refuse(place, refusal, command)
 
-    // The page stays, since the command's text comes back on it.
+    // Doesn't lead to the sign-in, since the command's text comes back on this page.
     if (isMembersOnlyRefusal(answer)) connection.lockOut()
     return isKept
   }
@@ -54,7 +55,7 @@ export function createBoardSync(options: Options) {
     send: server.send,
     onChange: store.setPending,
     replacementOf: lateTakeawayCommandOf,
-    onRefused: showRefusal,
+    onRefused: handleRefusal,
     onSaved: (version) => savedCommands.syncAfterSave(version),
     storage: server.practice ? null : tabStorage(),
     // Not translated: a key.

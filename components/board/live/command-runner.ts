@@ -7,7 +7,7 @@ import type { JoinRequest } from './join-request.ts'
 import type { ManualJoiner } from './manual-join.ts'
 import { phaseAfterPendingCommands } from './phase-after-pending-commands.ts'
 import { boardPlace } from './places.ts'
-import { type RefusedTexts, typedTextOf } from './refused-texts.ts'
+import type { RefusedTexts } from './refused-texts.ts'
 import type { BoardClock } from './server-clock.ts'
 import type { BoardStore } from './store.ts'
 
@@ -47,7 +47,7 @@ export function createCommandRunner(options: Options) {
     // What this command has to say replaces the confirmation of a new topic.
     if (store.get().added && place === boardPlace) store.setAdded(null)
     if (verdict.ok) {
-      refusedTexts.discard(typedTextOf(command))
+      refusedTexts.discard(command)
       return confirmNewTopic(command, outbox.add(command, place))
     }
 

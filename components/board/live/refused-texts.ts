@@ -6,9 +6,15 @@ import { type BoardStore, type RefusedText, viewerIdsOf } from './store.ts'
 export type RefusedTexts = ReturnType<typeof createRefusedTexts>
 
 /** Empty for a command without a note, topic or takeaway. */
-export function typedTextOf(command: BoardCommand): string {
+function typedTextOf(command: BoardCommand): string {
   if ('title' in command) return `${command.title}\n\n${command.details}`.trim()
   return 'text' in command ? command.text : ''
+}
+
+/** The same words can be meant for two topics, so a text's topic or note is part of its key. */
+export function refusedTextKeyOf(command: BoardCommand): string {
+  const lineId = 'lineId' in command ? command.lineId : ''
+  return JSON.stringify([typedTextOf(command), 'topicId' in command ? command.topicId : lineId])
 }
 
 /** Keeps the viewer's refused texts in the store, and among their drafts in this tab unless `boardId` is null. */
@@ -16,7 +22,8 @@ export function createRefusedTexts(store: BoardStore, boardId: Id | null) {
   let authorIds: Id[] = []
   // Not translated: a key.
   const keys = () => (boardId ? authorIds.map((who) => draftKey(who, `refused ${boardId}`)) : [])
-  const allBut = (text: string) => store.get().refusedTexts.filter((other) => other.text !== text)
+  const allBut = (command: BoardCommand) =>
+    store.get().refusedTexts.filter((other) => refusedTextKeyOf(other.command) !== refusedTextKeyOf(command))
 
   /** Writes to the first key only. The other has what a member left here before they signed in. */
   function save(texts: RefusedText[]): void {
@@ -38,11 +45,12 @@ export function createRefusedTexts(store: BoardStore, boardId: Id | null) {
       const text = typedTextOf(command)
       if (!text || authorIds.length === 0) return false
 
-      save([...allBut(text), { text, reason, command }])
+      save([...allBut(command), { text, reason, command }])
       return true
     },
-    discard(text: string): void {
-      if (allBut(text).length < store.get().refusedTexts.length) save(allBut(text))
+    discard(command: BoardCommand): void {
+      const others = allBut(command)
+      if (others.length < store.get().refusedTexts.length) save(others)
     },
     /** Returns a function that stops following the viewer. */
     start(): () => void {

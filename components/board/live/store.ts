@@ -56,7 +56,7 @@ export type Viewer = {
   writesNotes?: boolean
 }
 
-/** A note, topic, takeaway or edit that the server refused. No two have the same `text`. */
+/** A note, topic, takeaway or edit that the server refused. */
 export type RefusedText = { text: string; reason: string; command: BoardCommand }
 
 /** What the page shows: the server's view with pending commands applied, and the state of the connection. */

@@ -49,7 +49,7 @@ export function AnswersProvider({ children }: { children: ReactNode }): ReactNod
   function setDraft(questionId: Id, text: string): void {
     // A refused answer that stayed in its field is replaced by what is typed there.
     const refused = refusedAnswerOf(store.get(), questionId, drafts[questionId])
-    if (refused) discardRefusedText(refused.text)
+    if (refused) discardRefusedText(refused.command)
 
     setDrafts((others) => ({ ...others, [questionId]: text }))
     storeTabDraft(draftKey(who, answerKey(boardId, questionId)), text)

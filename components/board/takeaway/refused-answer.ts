@@ -4,11 +4,10 @@ import { wholeHour } from './topics-to-ask-about.ts'
 
 /** The refused answer that is still in this question's field, since the closing round keeps a text until it is saved. */
 export function refusedAnswerOf(state: BoardState, questionId: Id, draft = ''): RefusedText | undefined {
-  const refused = state.refusedTexts.find(({ text }) => text === draft.trim())
-  const command = refused?.command
-  const isInField =
+  const answersQuestion = ({ command }: RefusedText) =>
     questionId === wholeHour
-      ? command?.type === 'set-takeaway' && state.view.phase === 'closed'
-      : command?.type === 'add-topic-takeaway' && command.topicId === questionId && state.index.topics.has(questionId)
-  return isInField ? refused : undefined
+      ? command.type === 'set-takeaway' && state.view.phase === 'closed'
+      : command.type === 'add-topic-takeaway' && command.topicId === questionId && state.index.topics.has(questionId)
+
+  return state.refusedTexts.find((refused) => refused.text === draft.trim() && answersQuestion(refused))
 }

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { boardPlace } from '#components/board/live/places.ts'
+import { refusedTextKeyOf } from '#components/board/live/refused-texts.ts'
 import type { RefusedText } from '#components/board/live/store.ts'
 import { waitForPaint } from '#components/board/live/wait-for-paint.ts'
 import { isSecondClick } from '#components/board/parts/command-button.tsx'
@@ -30,7 +31,7 @@ export function RefusedTextList(): ReactNode {
       </h2>
       <ul>
         {texts.map((refused) => (
-          <RefusedTextItem key={refused.text} {...refused} />
+          <RefusedTextItem key={refusedTextKeyOf(refused.command)} {...refused} />
         ))}
       </ul>
     </section>
@@ -69,7 +70,7 @@ function RefusedTextItem({ text, reason, command }: RefusedText): ReactNode {
             {t('Try again')}
           </Button>
         ) : null}
-        <Button size="small" variant="quiet" onClick={() => discardRefusedText(text)}>
+        <Button size="small" variant="quiet" onClick={() => discardRefusedText(command)}>
           {t('Discard')}
         </Button>
       </div>

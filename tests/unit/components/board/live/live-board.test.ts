@@ -401,7 +401,7 @@ describe('texts that the server refuses', () => {
     await Promise.all(['One', 'Two', 'Three', 'Two'].map((text) => page.run(note(text), 'form')))
     expect(page.listed()).toEqual(['One', 'Three', 'Two'])
 
-    page.discardRefusedText('Three')
+    page.discardRefusedText({ id: 'any', ...note('Three') })
     expect(load('ana').listed()).toEqual(['One', 'Two'])
   })
 
@@ -447,8 +447,18 @@ describe('texts that the server refuses', () => {
 
     const signedIn = load('ana', { isMember: true })
     expect(signedIn.listed()).toEqual(['One'])
-    signedIn.discardRefusedText('One')
+    for (const { command } of signedIn.store.get().refusedTexts) signedIn.discardRefusedText(command)
     expect(load('ana', { isMember: true }).listed()).toEqual([])
+  })
+
+  it('stay apart if the same words were meant for different places', async () => {
+    aTab()
+    const page = load('ana')
+    await page.run(note('Agreed'), 'form')
+    await page.run({ type: 'propose', title: 'Agreed', details: '' }, 'form')
+    await page.run(note('Agreed'), 'form')
+
+    expect(page.listed()).toEqual(['Agreed', 'Agreed'])
   })
 
   it('are deleted on signing out, with those that were still on their way', async () => {
@@ -538,6 +548,7 @@ describe('on a site for members only', () => {
     await vi.advanceTimersByTimeAsync(60_000)
 
     expect(await proposed).toMatchObject({ ok: false })
+    expect(store.get().refusedTexts).toMatchObject([{ text: 'Biscuits' }])
     expect(store.get().connectionState).toBe('locked-out')
     expect(replace).not.toHaveBeenCalled()
   })

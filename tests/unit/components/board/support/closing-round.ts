@@ -4,5 +4,6 @@ import { usePile } from '#components/board/closing/use-pile.ts'
 
 /** The closing round with the viewer's pile, and without the summary beside it. */
 export function Round(): ReactNode {
-  return createElement(ClosingRound, { offersFollowUp: true, pile: usePile(useMayWriteTakeaway()) })
+  const mayWrite = useMayWriteTakeaway()
+  return createElement(ClosingRound, { offersFollowUp: true, mayWrite, pile: usePile(mayWrite) })
 }
