@@ -4,15 +4,20 @@ import { readAcceptedValues, saveFormDraft } from './form-drafts.ts'
 // The page of an emailed link shows the topic that this browser has just sent from it. Looking topics up by their author
 // instead would show anonymous ones to anyone who has the link.
 
+type SentTopic = { id: string; title: string }
+
 // Not translated: a key. It has a hash, because tokens are never stored.
 const formNameOf = (token: string) => `topic ${createHash('sha256').update(token).digest('base64url')}`
 
-export async function saveSentTopic(browser: string, token: string, topic: string): Promise<void> {
-  await saveFormDraft(browser, formNameOf(token), { values: { topic }, failure: null })
+/** `id` is that of the form. If it was sent before, the board has the first text, so this keeps it too. */
+export async function saveSentTopic(browser: string, token: string, { id, title }: SentTopic): Promise<void> {
+  const earlier = await readAcceptedValues(browser, formNameOf(token))
+  if (earlier?.values.id !== id)
+    await saveFormDraft(browser, formNameOf(token), { values: { id, title }, failure: null })
 }
 
 /** Null after ten minutes, and in any other browser. */
 export async function readSentTopic(browser: string | null, token: string): Promise<string | null> {
   const sent = browser ? await readAcceptedValues(browser, formNameOf(token)) : null
-  return sent?.values.topic ?? null
+  return sent?.values.title ?? null
 }

@@ -26,7 +26,7 @@ export function InvitationCard({
   board,
   join,
   isLive,
-  hasSeat,
+  isGuestsBrowser,
   needsOwnLink,
   isOutsider,
   draft,
@@ -41,7 +41,7 @@ export function InvitationCard({
   /** Whether people are meeting now: by the clock, or on the board. */
   isLive: boolean
   /** Whether this browser is the guest's, by its session or by the cookie of their RSVP. */
-  hasSeat: boolean
+  isGuestsBrowser: boolean
   /** Whether the seat exists, but this browser doesn't have it. */
   needsOwnLink: boolean
   /** Whether the viewer has no session on a site for members only. Only the forms with the token work for them. */
@@ -91,7 +91,7 @@ export function InvitationCard({
       <FormErrors failure={draft?.failure} scope="rsvp" />
       {state ? (
         <>
-          <InvitedRsvpStatus state={state} plusOnes={hasSeat ? invitation.plusOnes : 0} />
+          <InvitedRsvpStatus state={state} plusOnes={isGuestsBrowser ? invitation.plusOnes : 0} />
           {topicPart}
           {hasBoardButton ? (
             <BoardLink slug={event.slug} board={board} wide {...(topic.asks && { variant: 'secondary' })} />

@@ -60,7 +60,7 @@ export type RsvpLinkCardProps = {
   checkedNameWithCode?: boolean
   /** The action that the guest just completed, or null. */
   done: RsvpOutcome | null
-  /** The topic that this browser sent with that action. */
+  /** The topic that this browser has just sent. */
   sentTopic?: string | null
   changing: boolean
   /** An idempotency key for the next change, so that submitting it twice applies it once. */
@@ -148,8 +148,9 @@ function NameAndTopicForm({ token, link, draft, board, changeId }: RsvpLinkCardP
 
 /** For a guest who has a seat or may still get one: where they stand, and what they can do. */
 function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
-  const { token, link, done, join, ticket } = props
+  const { token, link, done, join, ticket, sentTopic } = props
   const { event } = link
+  const otherHeldTopics = [...new Set(link.heldTopics)].filter((title) => !sentTopic || title !== sentTopic)
   const hasOffer = Boolean(event.mine?.offeredUntil) || waitsForFreeSeats(event)
 
   // Don't ask "Still coming?" right after the guest confirmed or changed something, or shortly before the start.
@@ -194,7 +195,12 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
         <GuestStateNotice link={link} done={done} />
       )}
       <LinkToMessages count={props.messageCount} />
-      <NewOrHeldTopics {...props} />
+      {sentTopic ? <SentTopicNote title={sentTopic} awaitsApproval={link.state === 'to-approve'} /> : null}
+      {otherHeldTopics.map((title) => (
+        <p key={title ?? ''} className="wrap-anywhere">
+          {heldTopicText(title, link.state)}
+        </p>
+      ))}
       {link.state === 'to-approve' || join ? null : (
         <BoardLink
           slug={event.slug}
@@ -261,16 +267,6 @@ function ChangeMyRsvp(props: RsvpLinkCardProps): ReactNode {
       </div>
     </details>
   )
-}
-
-function NewOrHeldTopics({ link, sentTopic }: RsvpLinkCardProps): ReactNode {
-  if (sentTopic) return <SentTopicNote title={sentTopic} awaitsApproval={link.state === 'to-approve'} />
-
-  return [...new Set(link.heldTopics)].map((title) => (
-    <p key={title ?? ''} className="wrap-anywhere">
-      {heldTopicText(title, link.state)}
-    </p>
-  ))
 }
 
 function heldTopicText(title: string | null, state: RsvpLinkView['state']): ReactNode {

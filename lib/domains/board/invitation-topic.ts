@@ -16,7 +16,8 @@ import { getSite } from '#domains/site/queries'
 import { createBoardIfMissing } from '#domains/site/store-create-board'
 import { db, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { ok, type Result } from '#lib/result'
+import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { getPrivacy } from './privacy.ts'
 
 // The topic that an invitation's page asks for. Invitations get forwarded, so their token proposes nothing: the board
@@ -89,7 +90,17 @@ function joinAndPropose(batch: CommandBatch, sender: Sender, who: Identity, topi
     { type: 'command', claim: admitted, command: { type: 'propose', details: '', ...topic } },
     who,
   )
-  return proposed.ok ? joined : proposed
+  if (proposed.ok) return joined
+
+  return proposed.failure.code === 'id-reused' ? refuseCorrectedText() : proposed
+}
+
+/** The guest changed the text while the form was on its way. */
+function refuseCorrectedText(): Result<never> {
+  const message = t(
+    'Your first wording is already on the board, where you can edit it. Propose this only if it’s another topic.',
+  )
+  return fail('conflict', 'already-proposed', message)
 }
 
 function joinWithSeat(batch: CommandBatch, { claim, browser }: Sender, who: Identity): Result<Proposed> {

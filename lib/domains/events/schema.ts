@@ -15,6 +15,8 @@ import { programTimeZone, timeZone } from '#lib/time/zone-input'
 import { t, tField, tLater } from '#lib/translation/t'
 import { plusOnes, settingFields, settingsUnusedIn } from './schema-settings.ts'
 
+export const optionalTopic = optional(label(tField('The topic'), 140))
+
 export const eventModes = ['in-person', 'online', 'hybrid'] as const
 export type EventMode = (typeof eventModes)[number]
 
@@ -77,7 +79,7 @@ export const nameChoiceFields = {
 export const rsvpBody = z.object({
   name: label(tField('Your name'), 60),
   email: emailAddress,
-  topic: optional(label(tField('The topic'), 140)),
+  topic: optionalTopic,
   ...seatChoiceFields,
   ...answers,
   subscribe: optionalBoolean.describe('Whether to subscribe to future events once the RSVP is confirmed.'),
@@ -113,7 +115,7 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
     replacePlusOnes: optionalBoolean.describe(
       'If the email address already has an RSVP, `plusOnes` replaces its number of plus-ones.',
     ),
-    topic: optional(label(tField('The topic'), 140)),
+    topic: optionalTopic,
     mode: optional(seatMode).describe('Defaults to the choice in the RSVP form.'),
     plusOnes: optional(plusOnes),
     ...answers,
@@ -127,7 +129,7 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
     action: z.literal('change'),
     id: optional(id).describe('An id for the topic, made by the client, so that a retry creates no duplicate.'),
     name: label(tField('Your name'), 60).optional(),
-    topic: optional(label(tField('The topic'), 140)),
+    topic: optionalTopic,
     named: optionalBoolean,
   }),
   z.object({ action: z.literal('cancel') }),

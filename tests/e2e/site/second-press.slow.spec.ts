@@ -148,6 +148,21 @@ test('the page that asks for one more press sends its form once', async ({ page 
   expect(sent).toHaveLength(1)
 })
 
+test('another button works at once, and then the first one again', async ({ page }) => {
+  const event = await aMeeting('Two buttons')
+  const sent = await leaveUnanswered(page, '**/api/{subscriptions,events/*/rsvps}')
+  await page.goto(`/events/${event.slug}`)
+  await page.locator('#rsvp').getByLabel('Your name').fill('Lena')
+  for (const field of await page.locator('[type=email]:visible').all()) await field.fill(freshAddress('lena'))
+
+  await saveSeatButton(page).tap()
+  await page.getByRole('button', { name: 'Invite me' }).tap()
+  await expect(saveSeatButton(page)).toHaveAttribute('aria-busy', 'false')
+  await saveSeatButton(page).tap()
+
+  await expect.poll(() => sent.map((body) => new URLSearchParams(body).get('name'))).toEqual(['Lena', null, 'Lena'])
+})
+
 test('a server action runs once, says when it takes long, and can run again afterward', async ({ page }) => {
   const event = await aMeeting('A slow action')
   await signInAs(page, 'organizer')
@@ -163,9 +178,10 @@ test('a server action runs once, says when it takes long, and can run again afte
   })
 
   await page.getByText('Add a guest').tap()
-  const form = page.locator('form', { has: page.getByRole('button', { name: 'Add guest' }) })
+  const form = page.locator('form', { has: page.getByRole('button', { name: 'Add guest', includeHidden: true }) })
   await form.getByLabel('Name').fill('ana')
-  await form.getByLabel('Email').fill(freshAddress('ana'))
+  const anasEmail = freshAddress('ana')
+  await form.getByLabel('Email').fill(anasEmail)
   await form.getByRole('button').tap()
   await form.getByRole('button').tap()
   await page.clock.fastForward(21_000)
@@ -174,13 +190,19 @@ test('a server action runs once, says when it takes long, and can run again afte
   await expect(slowNotice(page)).toBeHidden()
   await expect(page.getByRole('row').filter({ hasText: 'ana' })).toBeVisible()
 
-  // Actions run in order, so a repeat would have been sent before this one.
-  await page
-    .locator('details', { has: page.getByText('Add a guest') })
-    .evaluate((fold) => fold.setAttribute('open', ''))
-  await form.getByLabel('Name').fill('bo')
-  await form.getByLabel('Email').fill(freshAddress('bo'))
-  await form.getByRole('button').tap()
+  // Actions run in order, so a repeat would have been sent before these two.
+  for (const [name, email] of [
+    ['ana', anasEmail],
+    ['bo', freshAddress('bo')],
+  ] as const) {
+    await expect(form.getByRole('button', { includeHidden: true })).toHaveAttribute('aria-busy', 'false')
+    await page
+      .locator('details', { has: page.getByText('Add a guest') })
+      .evaluate((fold) => fold.setAttribute('open', ''))
+    await form.getByLabel('Name').fill(name)
+    await form.getByLabel('Email').fill(email)
+    await form.getByRole('button').tap()
+  }
   await expect.poll(() => sent.at(-1)).toBe('bo')
-  expect(sent).toEqual(['ana', 'bo'])
+  expect(sent).toEqual(['ana', 'ana', 'bo'])
 })

@@ -147,6 +147,21 @@ it('gives back a text that is too long', async () => {
   expect(await ana.propose(long)).toEqual([long, 'invalid'])
 })
 
+it('says so if a corrected text comes after the first is on the board', async () => {
+  const { ana } = await aSeatedGuest()
+  const id = newId()
+  await ana.propose('Laeses', id)
+
+  expect(await ana.propose('Leases', id)).toEqual(['Leases', 'already-proposed'])
+  expect(await topicTitles()).toEqual(['Laeses'])
+})
+
+it('does nothing if the optional field is empty', async () => {
+  const { ana } = await aSeatedGuest()
+
+  expect([await ana.propose(' '), await ana.sentTopic(), await topicTitles()]).toEqual([null, null, []])
+})
+
 it('keeps the topic off the board until the RSVP is approved', async () => {
   const { ana } = await aSeatedGuest({ approves: true })
   expect(await ana.isAsked()).toBe(true)

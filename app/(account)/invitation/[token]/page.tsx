@@ -78,9 +78,9 @@ export default async function InvitationPage({
   ])
   const { board, privacy } = gathering
   const seat = await getRememberedSeat(actor, await currentCookies(), event.id)
-  const hasSeat = actor.kind === 'member' || seat?.email === email
+  const isGuestsBrowser = actor.kind === 'member' || seat?.email === email
   // The board would take this browser for a second guest, and the invitation may have been forwarded.
-  const needsOwnLink = givesSeat && state === 'going' && !hasSeat
+  const needsOwnLink = givesSeat && state === 'going' && !isGuestsBrowser
   const topic = await loadTopic(found.value, { token, draftId: (await searchParams).draft, isOutsider })
   // Offer to join the meeting only to someone with an RSVP (`state`). Anyone else must save a seat first.
   const option = state && (await getJoinOption(actor, event, { email, by: 'invitation' }))
@@ -117,7 +117,7 @@ export default async function InvitationPage({
             board={board}
             join={join}
             isLive={isMeetingTime(event, new Date()) || board?.live === true}
-            hasSeat={hasSeat}
+            isGuestsBrowser={isGuestsBrowser}
             needsOwnLink={needsOwnLink}
             isOutsider={isOutsider}
             draft={draft}

@@ -16,7 +16,7 @@ import { Page } from '#components/layout/page.tsx'
 import { titleWithResult } from '#components/layout/title-and-preview-metadata.ts'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { getRsvpLinkPageData, type RsvpLinkView } from '#domains/events/pages/queries'
-import { rsvpOutcomeOf } from '#domains/events/rsvp/view-outcome'
+import { mayHaveSentTopic, rsvpOutcomeOf } from '#domains/events/rsvp/view-outcome'
 import { callLinkHintForViewer } from '#domains/events/venue/api'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
@@ -54,7 +54,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const { link, past, board, draft, carryOver } = page
 
   const done = rsvpOutcomeOf(query.done)
-  const sentTopic = done ? await readSentTopic(await currentBrowserHash(), token) : null
+  const sentTopic = mayHaveSentTopic(done) ? await readSentTopic(await currentBrowserHash(), token) : null
   const confirmed = link.state !== 'unconfirmed'
   const offersFutureEvents = link.mayActForGuest && (done === 'confirm' || query.chose)
 

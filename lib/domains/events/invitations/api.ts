@@ -117,7 +117,7 @@ export const proposeWithInvitation = operation({
       'board-closed',
       'event-cancelled',
       'event-over',
-      'id-reused',
+      'already-proposed',
     ],
     429: ['too-many'],
   },

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { maxInviteDays } from '#domains/events/recurrence/rules'
-import { answers, nameChoiceFields, seatChoiceFields } from '#domains/events/schema'
+import { answers, nameChoiceFields, optionalTopic, seatChoiceFields } from '#domains/events/schema'
 import { clearable, id, label, optional, prose } from '#lib/text/schemas'
 import { programTimeZone } from '#lib/time/zone-input'
 import { t, tField, tLater } from '#lib/translation/t'
@@ -43,7 +43,7 @@ export type InvitationInput = z.output<typeof invitationBody>
 
 export const invitationTopicBody = z.object({
   id: optional(id).describe('An id for the topic, made by the client, so that a retry creates no duplicate.'),
-  topic: label(tField('The topic'), 140),
+  topic: optionalTopic,
 })
 
 export const declineBody = z.object({

@@ -11,7 +11,7 @@ export type InvitationView = {
   /** Empty if the guest's name is unknown. */
   name: string
   state: 'going' | 'waitlisted' | 'to-approve' | 'ended' | null
-  /** Only for the browser that has the seat. */
+  /** Show it only in the guest's own browser. */
   plusOnes: number
   /** Whether “Show my name” starts checked. */
   named: boolean

@@ -123,7 +123,7 @@ async function confirmRsvpBatch(
   }
   await createSessions(tx, sessions, seats.now)
 
-  return ok(locked.map(({ email }) => resultsByEmail.get(email) ?? noSession))
+  return ok(locked.map(({ email }) => resultsByEmail.get(email) ?? { ...noSession, isRepeat: true }))
 }
 
 function voteMoveOf({ input, request, person }: SeatedAttempt): Pick<RsvpActionResult, 'voteMove'> {

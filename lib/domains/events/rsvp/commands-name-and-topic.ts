@@ -18,6 +18,8 @@ export type RsvpActionResult = {
   voteMove?: VoteMove
   session: { id: string; email: string } | null
   outcome?: 'plus-one' | 'unchanged'
+  /** Set if the request was confirmed before, so that nothing was saved. */
+  isRepeat?: true
 }
 
 export type LinkContext = { userAgent: string; topics: GuestTopics }

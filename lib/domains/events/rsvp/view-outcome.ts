@@ -39,6 +39,11 @@ export const outcomeMessages: Record<RsvpOutcome, OutcomeMessages> = {
   unknown: {},
 }
 
+/** Whether the form that led to this outcome has a field for a topic. */
+export function mayHaveSentTopic(done: RsvpOutcome | null): boolean {
+  return done === 'confirm' || done === 'unchanged' || done === 'plus-one' || done === 'change'
+}
+
 /** Reads `?done=`. Null if the address has none, or several. */
 export function rsvpOutcomeOf(done: string | string[] | undefined): RsvpOutcome | null {
   if (typeof done !== 'string') return null

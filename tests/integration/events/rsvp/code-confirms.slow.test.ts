@@ -1,6 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import { POST as codeRoute } from '#app/api/events/[slug]/rsvps/code/route'
 import { POST as formRoute } from '#app/api/events/[slug]/rsvps/route'
+import { POST as linkRoute } from '#app/api/rsvps/[token]/route'
 import { getSentRsvpForm } from '#domains/events/rsvp/sent-form'
 import { visitor } from '#lib/auth/actor'
 import { sessionCookie } from '#lib/auth/session'
@@ -10,6 +11,8 @@ import { identifyBrowser } from '#lib/http/browser-identity'
 import { hasCodeCookie } from '#lib/http/code-cookie'
 import { readDraft } from '#lib/http/form-drafts'
 import { closeRateLimiters } from '#lib/http/rate-limits'
+import { readSentTopic } from '#lib/http/sent-topic'
+import { newId } from '#lib/ids'
 import { hourMs } from '#lib/time/lengths'
 import { accepted, aGuest, aTopic, run } from '#tests/integration/support/board'
 import { changeAddress } from '#tests/integration/support/change-address'
@@ -89,6 +92,21 @@ it('saves the seat with all that the form said, and signs in', async () => {
 
   expect(await browser.enter(event, code), 'a second time').toBe(link)
   expect([await topicTitles(), await db().session.count()]).toEqual([[topic], 1])
+})
+
+it('shows only the topic that the board got, if a form is corrected and sent again', async () => {
+  const browser = aBrowser()
+  const { token } = await browser.sendForm(await anEvent({ chathamHouse: true }))
+  const press = (values: Record<string, string>) =>
+    postForm(linkRoute, values, { params: { token }, cookie: browser.cookies() })
+
+  for (const topic of ['Clock skwe', 'Clock skew']) await press({ action: 'confirm', topic })
+  expect([await topicTitles(), await readSentTopic(browser.hash, token)]).toEqual([['Clock skwe'], 'Clock skwe'])
+
+  const id = newId()
+  for (const topic of ['Laeses', 'Leases']) await press({ action: 'change', id, topic })
+  expect((await topicTitles()).sort()).toEqual(['Clock skwe', 'Laeses'])
+  expect(await readSentTopic(browser.hash, token)).toBe('Laeses')
 })
 
 it('asks an organizer where one approves', async () => {

@@ -20,6 +20,7 @@ export const POST = handleForm(
 
     const invitation = await getInvitation(actor, token)
     if (!invitation.ok) return invitation
+    if (!body.topic) return ok({ to: paths.invitation(token), json: {} })
 
     const { event, email } = invitation.value
     const claim = await readClaim(request.headers.get('cookie'), event.id)
@@ -27,7 +28,7 @@ export const POST = handleForm(
     const proposed = await proposeFromInvitation({ claim, email, browser: browser.hash }, event.id, topic)
     if (!proposed.ok) return proposed
 
-    await saveSentTopic(browser.hash, token, topic.title)
+    await saveSentTopic(browser.hash, token, topic)
 
     const { seatBrowser } = proposed.value
     const cookies =
