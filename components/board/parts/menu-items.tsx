@@ -1,7 +1,7 @@
 'use client'
 
 import type { IconNode } from 'lucide'
-import { type ComponentProps, createContext, type MouseEvent, type ReactNode, use } from 'react'
+import { type ComponentProps, createContext, type MouseEvent, type ReactNode, use, useEffect, useRef } from 'react'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -50,8 +50,15 @@ export function CommandItem({ command, place, children, ...rest }: CommandItemPr
   const close = use(CloseMenuContext)
   const { busy, ignores, send } = useCommandPress({ command, place, once: needsAnswer(command) })
 
+  // The stream can remove this item before the answer comes. A second press would then hit the item that moves up.
+  const closeIfPressed = useRef<() => void>(undefined)
+  useEffect(() => () => closeIfPressed.current?.(), [])
+
   function press(event: MouseEvent): void {
-    if (!rest['aria-disabled'] && !ignores(event)) void send(place ? {} : { onDone: close })
+    if (rest['aria-disabled'] || ignores(event)) return
+
+    if (!place) closeIfPressed.current = close
+    void send({ onDone: closeIfPressed.current })
   }
 
   return (

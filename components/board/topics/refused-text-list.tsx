@@ -7,12 +7,12 @@ import { boardPlace } from '#components/board/live/places.ts'
 import { refusedTextKeyOf } from '#components/board/live/refused-texts.ts'
 import type { RefusedText } from '#components/board/live/store.ts'
 import { waitForPaint } from '#components/board/live/wait-for-paint.ts'
-import { isSecondClick } from '#components/board/parts/command-button.tsx'
 import { RefusalText } from '#components/board/parts/refusal-message.tsx'
 import { useAnswers } from '#components/board/takeaway/answers-context.tsx'
 import { refusedAnswerOf } from '#components/board/takeaway/refused-answer.ts'
 import { Button } from '#components/ui/button.tsx'
 import { copyLink, notCopiedText, type ShareOutcome } from '#components/ui/share-link.ts'
+import { usePressGuard } from '#components/ui/use-just-changed.ts'
 import { t } from '#lib/translation/t'
 
 /** The viewer's texts that the server refused, except an answer that is still in its field. */
@@ -22,6 +22,8 @@ export function RefusedTextList(): ReactNode {
     const inFields = Object.entries(drafts).map(([id, draft]) => refusedAnswerOf(state, id, draft))
     return state.refusedTexts.filter((refused) => !inFields.includes(refused))
   }, haveSameItems)
+  // A second press would land on the text that has moved up.
+  const guard = usePressGuard(String(texts.length))
   if (texts.length === 0) return null
 
   return (
@@ -31,17 +33,20 @@ export function RefusedTextList(): ReactNode {
       </h2>
       <ul>
         {texts.map((refused) => (
-          <RefusedTextItem key={refusedTextKeyOf(refused.command)} {...refused} />
+          <RefusedTextItem key={refusedTextKeyOf(refused.command)} {...refused} guard={guard} />
         ))}
       </ul>
     </section>
   )
 }
 
-function RefusedTextItem({ text, reason, command }: RefusedText): ReactNode {
+type ItemProps = RefusedText & { guard: ReturnType<typeof usePressGuard> }
+
+function RefusedTextItem({ text, reason, command, guard }: ItemProps): ReactNode {
   const { run, wouldAccept, discardRefusedText, store } = useBoardLive()
   const mayRetry = useBoard(() => wouldAccept(command))
   const [copied, setCopied] = useState<ShareOutcome | null>(null)
+  const mayPress = !guard['aria-disabled']
   const item = useRef<HTMLLIElement>(null)
 
   // After the paint, since the page first scrolls to keep a focused note field in its place.
@@ -56,8 +61,7 @@ function RefusedTextItem({ text, reason, command }: RefusedText): ReactNode {
   }
 
   return (
-    // The second click of a double click would land on the next text's button.
-    <li ref={item} onClickCapture={(event) => isSecondClick(event) && event.stopPropagation()}>
+    <li ref={item}>
       {copied === 'refused' ? <p className="fact">{notCopiedText()}</p> : null}
       <blockquote dir="auto">{text}</blockquote>
       <RefusalText>{reason}</RefusalText>
@@ -66,11 +70,11 @@ function RefusedTextItem({ text, reason, command }: RefusedText): ReactNode {
           {copied === 'copied' ? t('Copied') : t('Copy')}
         </Button>
         {mayRetry ? (
-          <Button size="small" variant="secondary" onClick={() => void run(command, boardPlace)}>
+          <Button size="small" variant="secondary" {...guard} onClick={() => mayPress && void run(command, boardPlace)}>
             {t('Try again')}
           </Button>
         ) : null}
-        <Button size="small" variant="quiet" onClick={() => discardRefusedText(command)}>
+        <Button size="small" variant="quiet" {...guard} onClick={() => mayPress && discardRefusedText(command)}>
           {t('Discard')}
         </Button>
       </div>

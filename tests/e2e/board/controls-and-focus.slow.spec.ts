@@ -1,4 +1,4 @@
-import { type APIRequestContext, expect, type Locator, type Page } from '@playwright/test'
+import { type APIRequestContext, expect, type Locator, type Page, type Route } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { expectInSight } from '#tests/e2e/evening/in-sight'
 import { untilSaved } from '#tests/e2e/evening/people'
@@ -342,6 +342,21 @@ test('a command shows that it waits, and a second press does no harm', async ({ 
     await expect(topicField(page)).toHaveAccessibleDescription(/Enter a topic first/)
   })
 
+  await test.step('a menu closes once the board shows its command, even if the answer is late', async () => {
+    const answer = Promise.withResolvers<void>()
+    const holdAnswer = async (route: Route) => {
+      const response = await route.fetch()
+      await answer.promise
+      await route.fulfill({ response })
+    }
+    await page.route('**/commands', holdAnswer, { times: 1 })
+    await page.getByRole('button', { name: /^More.*Cups/ }).click()
+    await page.getByRole('dialog').getByRole('button', { name: /^Park/ }).click()
+
+    await expect(page.getByRole('dialog')).toBeHidden()
+    answer.resolve()
+  })
+
   await test.step('a menu stays open until the answer, and then takes the same command again', async () => {
     await board.discuss()
     const resume = await stallCommands(page)
@@ -404,7 +419,7 @@ test('a command shows that it waits, and a second press does no harm', async ({ 
     await expect(page.getByRole('button', { name: /^Undo/ })).toBeVisible()
   })
 
-  expect(commands).toEqual(['propose', 'extend-timebox', 'extend-timebox', 'next-topic', 'set-phase'])
+  expect(commands).toEqual(['propose', 'park-topic', 'extend-timebox', 'extend-timebox', 'next-topic', 'set-phase'])
 })
 
 test('a note that wasn’t sent in a rehearsal is gone after Start over', async ({ page, board }) => {
@@ -732,15 +747,25 @@ test('every text that the server refuses comes back, once', async ({ page, board
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('White')
   })
 
-  await test.step('a note can become the takeaway, which only sending takes off the list', async () => {
+  await test.step('a note can become the takeaway, and a second press on Discard spares the next text', async () => {
     const takeaway = page.getByLabel('What’s your takeaway?')
     await takeaway.fill('Green')
     await takeaway.fill('White')
     await expect(texts).toHaveCount(2)
     await expect(takeawayNote(page).locator('.refusal')).toBeHidden()
 
-    await takeaway.press('Enter')
-    await expect(texts).toHaveText([/Green/])
+    await untilSaved(page, () => takeaway.press('Enter'))
+    await expect(texts).toHaveCount(2)
+
+    await expect(button(page, 'Discard').first()).toBeEnabled()
+    // The page presses by itself, since a busy machine could be late with the second press.
+    await notSaved(page).evaluate(async (list) => {
+      for (const _press of [1, 2]) {
+        list.querySelector<HTMLElement>('li button:last-child')?.click()
+        await new Promise(requestAnimationFrame)
+      }
+    })
+    await expect(texts).toHaveText([/White/])
   })
 })
 
