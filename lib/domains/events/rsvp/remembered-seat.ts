@@ -8,6 +8,7 @@ import { guestState } from '#domains/events/rules-guest-state'
 import type { Actor } from '#lib/auth/actor'
 import { makeSeatCookie, readSeatCookie, type SeatClaim, withEarlierAdmission } from '#lib/auth/seat-cookie'
 import { db } from '#lib/db/client'
+import { resolveRsvpLink } from './commands.ts'
 import { findRsvpOfInvitationCookie, invitationStateOf } from './invitation.ts'
 
 /** The RSVP that a cookie or link names. Null once it has ended, or its links were revoked. */
@@ -53,6 +54,16 @@ export async function openSeatLink(
   // Even a seat that has ended replaces the earlier one, or the board would open as the browser's last user.
   const named = seat && withEarlierAdmission(seat, readSeatCookie(cookies, link.eventId))
   return { slug: link.event.slug, cookie: named && makeSeatCookie(link.event, named) }
+}
+
+/** The Set-Cookie line with which a browser remembers the guest of an RSVP link. Null if the link has no RSVP. */
+export async function seatCookieOfRsvpLink(token: string, cookies: string | null): Promise<string | null> {
+  const link = await resolveRsvpLink(db(), token)
+  if (!link.ok || !link.value.rsvp) return null
+
+  const { eventId, rsvp } = link.value
+  const seat = { rsvpId: rsvp.id, generation: rsvp.generation, opensCall: true, browser: null }
+  return seatCookieFor(eventId, withEarlierAdmission(seat, readSeatCookie(cookies, eventId)))
 }
 
 /** The Set-Cookie line for a seat at the event with this id. */

@@ -2,6 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { POST as codeRoute } from '#app/api/events/[slug]/rsvps/code/route'
 import { POST as formRoute } from '#app/api/events/[slug]/rsvps/route'
 import { POST as linkRoute } from '#app/api/rsvps/[token]/route'
+import { getRememberedSeat } from '#domains/events/rsvp/remembered-seat'
 import { getSentRsvpForm } from '#domains/events/rsvp/sent-form'
 import { visitor } from '#lib/auth/actor'
 import { sessionCookie } from '#lib/auth/session'
@@ -92,6 +93,17 @@ it('saves the seat with all that the form said, and signs in', async () => {
 
   expect(await browser.enter(event, code), 'a second time').toBe(link)
   expect([await topicTitles(), await db().session.count()]).toEqual([[topic], 1])
+})
+
+it('remembers a guest who sends the code again because its answer was lost', async () => {
+  const event = await anEvent()
+  const browser = aBrowser()
+  const { code } = await browser.sendForm(event)
+  await postForm(codeRoute, { code, confirm: 'on' }, { params: { slug: event.slug }, cookie: browser.cookies() })
+  await browser.enter(event, code)
+
+  expect(await getRememberedSeat(visitor, browser.cookies(), event.id)).toMatchObject({ name: 'Ana', state: 'going' })
+  expect(browser.isSignedIn()).toBe(false)
 })
 
 it('shows only the topic that the board got, if a form is corrected and sent again', async () => {

@@ -3,7 +3,9 @@ import { getPublicTopicsOfEvent } from '#domains/board/queries'
 import { getMovableVotes } from '#domains/board/queries-movable-votes'
 import { getRsvpLinkPageData, type RsvpLinkView } from '#domains/events/pages/queries'
 import type { RightCode } from '#domains/events/rsvp/code'
+import { seatCookieOfRsvpLink } from '#domains/events/rsvp/remembered-seat'
 import { type CodeCase, isPlainCase } from '#domains/events/rsvp/rules-plain-case'
+import { isActiveRsvp } from '#domains/events/rules-guest-state'
 import type { RsvpAction } from '#domains/events/schema'
 import { type Actor, isOwnEmail } from '#lib/auth/actor'
 import type { Browser } from '#lib/http/browser-identity'
@@ -22,7 +24,10 @@ export async function confirmIfPlain(call: CodeCall, code: RightCode): Promise<F
 
   const link = await getRsvpLinkPageData(call.actor, token)
   const isPlain = link.ok && isPlainCase(await loadCase(call, code, link.value))
-  if (!isPlain) return { to: named ? paths.rsvpWithNameChecked(token) : paths.rsvp(token) }
+  if (!isPlain) {
+    const cookies = link.ok ? await cookiesAfterRepeat(call, token, link.value) : []
+    return { to: named ? paths.rsvpWithNameChecked(token) : paths.rsvp(token), cookies }
+  }
 
   const done = await answerRsvpLinkForm(call, token, untouchedConfirmOf(link.value, call.body))
   if (done.ok) return done.value
@@ -31,6 +36,14 @@ export async function confirmIfPlain(call: CodeCall, code: RightCode): Promise<F
   const values = { action: 'confirm', named: named ? 'on' : 'off' }
   const draftId = await saveFormDraft(call.browser.hash, rsvpLinkForm.name, { values, failure: done.failure })
   return { to: `${paths.rsvp(token)}?draft=${draftId}` }
+}
+
+/** If the code has confirmed already, that answer may have been lost with its sign-in. The browser then remembers the seat. */
+async function cookiesAfterRepeat({ actor, request }: CodeCall, token: string, link: RsvpLinkView): Promise<string[]> {
+  if (actor.kind === 'member' || !link.givesSeat || !isActiveRsvp(link.state)) return []
+
+  const cookie = await seatCookieOfRsvpLink(token, request.headers.get('cookie'))
+  return cookie ? [cookie] : []
 }
 
 async function loadCase({ actor, request, body }: CodeCall, code: RightCode, link: RsvpLinkView): Promise<CodeCase> {
