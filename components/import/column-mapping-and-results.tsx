@@ -45,8 +45,10 @@ export function ColumnMappingFields({ report: { headers, columns }, chosen, onCh
 
 export function PeopleByImportResult({ report: { counts, rows, problems } }: { report: Report }): ReactNode {
   const keyed = rows.map((row, key) => ({ ...row, key }))
-  // The last problems repeat the unusable rows, which have a list of their own.
-  const aboutLines = problems.slice(0, problems.length - counts.unusable).filter(({ line }) => line !== null)
+  // The last problems repeat the unusable rows, which have a list of their own. A person's row shows their words.
+  const aboutLines = problems
+    .slice(0, problems.length - counts.unusable)
+    .filter(({ line, isBesideAddress }) => line !== null && !isBesideAddress)
   return (
     <div className="grid gap-2">
       {problems.map(({ line, message }) =>
@@ -68,13 +70,18 @@ export function PeopleByImportResult({ report: { counts, rows, problems } }: { r
           >
             {keyed
               .filter((row) => row.outcome === outcome)
-              .map(({ key, line, name, email, note }) => (
+              .map(({ key, line, name, email, note, words }) => (
                 <li key={key} className="flex gap-3">
                   <span className="min-w-14 shrink-0 text-muted">{t('Line {line}', { line })}</span>
                   <span className="flex min-w-0 flex-wrap gap-x-3 wrap-anywhere">
                     {name ? <bdi className="font-semibold">{name}</bdi> : null}
                     {email ? <span>{email}</span> : null}
                     {note ? <span className="text-muted">{note}</span> : null}
+                    {words ? (
+                      <q dir="auto" className="text-muted">
+                        {words}
+                      </q>
+                    ) : null}
                   </span>
                 </li>
               ))}

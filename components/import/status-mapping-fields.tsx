@@ -79,7 +79,9 @@ export function StatusMappingFields({ columns, decisions = [], forGuests, onChan
             : t('Check what each value means.')}
         </p>
       </div>
-      {open.length > 1 ? acceptAll('accept-all', t('Import everyone with an unknown value'), open) : null}
+      {open.length > 1 && !open.some((one) => one.needsAnswerForEach)
+        ? acceptAll('accept-all', t('Import everyone with an unknown value'), open)
+        : null}
       {[...open, ...columns.filter((one) => !hasUnknown(one))].map((one) => (
         <div key={one.column} className="card card-small min-w-0">
           <fieldset className="grid min-w-0 gap-3">
@@ -93,7 +95,9 @@ export function StatusMappingFields({ columns, decisions = [], forGuests, onChan
                   name={`meaning-${one.column}-${at}`}
                   label={
                     <span className="wrap-anywhere">
-                      <bdi>{valueLabels().get(value.value) ?? `“${value.value}”`}</bdi>{' '}
+                      <bdi>
+                        {valueLabels().get(value.value) ?? (one.needsAnswerForEach ? value.value : `“${value.value}”`)}
+                      </bdi>{' '}
                       <span className="font-normal whitespace-nowrap text-muted">{formatPeopleCount(value.count)}</span>
                     </span>
                   }
@@ -111,7 +115,10 @@ export function StatusMappingFields({ columns, decisions = [], forGuests, onChan
                 </Select>
               ))}
             </div>
-            {hasUnknown(one)
+            {one.needsAnswerForEach ? (
+              <p className="field-hint">{t('We can’t tell if these people said no. Choose for each group.')}</p>
+            ) : null}
+            {hasUnknown(one) && !one.needsAnswerForEach
               ? acceptAll(
                   `accept-${one.column}`,
                   one.values.some(({ known, means }) => known && means !== 'yes')

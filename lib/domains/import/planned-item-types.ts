@@ -21,9 +21,9 @@ export type Problem = Origin & {
   /**
    * `old-link` marks a link that the import option `replaceLinks` would change, and `replaced-link` one that it did.
    * `guests-only` marks the notice that only guests see an event's call details. `refused` marks a file of passwords
-   * or browsing history.
+   * or browsing history, and `beside-address` the words in a person's line.
    */
-  code?: 'old-link' | 'replaced-link' | 'guests-only' | 'refused'
+  code?: 'old-link' | 'replaced-link' | 'guests-only' | 'refused' | 'beside-address'
 }
 
 export type Remark = Omit<Problem, keyof Origin>

@@ -24,12 +24,6 @@ export function unreadableFileError(message: string): ReturnType<typeof fail> {
   return fail('invalid', 'unreadable-file', message)
 }
 
-/** Whether a cell looks like one email address, alone or after a name. Enough to find the column, not to validate. */
-export function looksLikeEmail(cell: string): boolean {
-  const address = cell.endsWith('>') ? cell.slice(cell.indexOf('<') + 1, -1) : cell
-  return /^[^\s@,;|/]+@[^\s@,;|]+$/.test(address)
-}
-
 /** The item with the highest score; the first one in a tie. */
 export function maxBy<T>(items: readonly T[], score: (item: T) => number): T | undefined {
   return items.map((item) => ({ item, score: score(item) })).sort((a, b) => b.score - a.score)[0]?.item

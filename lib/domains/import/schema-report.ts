@@ -41,6 +41,22 @@ const statusValue = z.strictObject({
   means: z.enum(meanings).nullable().describe('Null for an unknown value until `meanings` decides it.'),
 })
 
+const statusColumn = z.strictObject({
+  column: count,
+  header: text,
+  values: z.array(statusValue),
+  needsAnswerForEach: z.literal(true).optional().describe('Set if `meanings` without a `value` decide nothing here.'),
+})
+
+const person = z.strictObject({
+  line: count,
+  email: text,
+  name: text,
+  outcome,
+  note,
+  words: text.optional().describe('With `askAboutWords`, the other words and cells of their line, shortened.'),
+})
+
 const source = text.describe(
   '`name`, `title`, `subtitle`, `text`, `field:NAME`, `label:NAME`, `heading:NAME` or `none`.',
 )
@@ -72,6 +88,7 @@ const remark = z.strictObject({
   message: text,
   count: count.optional().describe('How often it applies, if more than once.'),
   others: z.array(z.strictObject(origin)).optional().describe('The other places, up to 500.'),
+  isBesideAddress: z.literal(true).optional().describe('Set if it quotes words beside a person’s address.'),
   isOldLink: z.literal(true).optional().describe('Set if it is about a link that `replaceLinks` changes.'),
 })
 
@@ -114,11 +131,9 @@ export const importReport = z
     columns: z
       .strictObject({ email: count, name: count, lastName: count, status: count })
       .describe('The number of each column, from 1; 0 if there is none. With `lastName`, `name` is the first name.'),
-    statusColumns: z
-      .array(z.strictObject({ column: count, header: text, values: z.array(statusValue) }))
-      .describe('The columns that could say who opted out or isn’t coming.'),
+    statusColumns: z.array(statusColumn).describe('The columns that could say who opted out or isn’t coming.'),
     undecided: count.describe('How many people are left out until `meanings` says what a value means.'),
     counts: z.strictObject({ new: count, known: count, repeated: count, excluded: count, unusable: count }),
-    rows: z.array(z.strictObject({ line: count, email: text, name: text, outcome, note })),
+    rows: z.array(person),
   })
   .describe('What an import did, or what it would do after a dry run.')

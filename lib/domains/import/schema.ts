@@ -36,7 +36,7 @@ export const importOptions = z.object({
     .boolean()
     .optional()
     .describe(
-      'If true, unknown words beside a pasted address, or in a heading, make people wait for `meanings`, as in a table. Otherwise only words that may mean no do.',
+      'If true, people wait for `meanings` as in the form: also for unknown words beside their address or in a heading, an unclear line near them, an empty checkbox, or a no within a note. Otherwise only words that may mean no make them wait.',
     ),
   consent: z.enum(['agreed', 'ask']).optional(),
   source: optional(label(tField('The source'), 100)),

@@ -96,13 +96,17 @@ describe.each([
     [`Email: ${a}\nStatus: active\n\nEmail: ${b}\nStatus: unsubscribed`, 'in out'],
     [`Ana - ${a}\nBo - ${b} - dado de baja en mayo`, 'in ?'],
     [`Ana, ${a}\nBo (unsubscribed), ${b}\nCy, ${c}`, 'in out in'],
-    [`Do not email these, they left:\nAna, ${a}\nBo, ${b}`, '? ?'],
+    [`${a}\n\nGus cancelled\n${b}\n\n${c}`, 'in ? in'],
+    [`${a}\n\nGus (cancelled)\n${b}`, 'in ?'],
+    [`People who asked to be removed:\n${a}\nActive:\n${b}`, '? in'],
+    [`Status: unsubscribed\n${a}`, 'out'],
+    [`${a}\nRSVP: declined\n${b}`, 'out in'],
+    [`Unsubscribed:\n${a}\n\n2025\n${b}`, 'out out'],
     [`Abgemeldet\n${b}\nAktiv\n${a}`, 'out in'],
     [`Ana - ${a}\nDo not email:\nBo - ${b}`, 'in out'],
     [`Do not email:\nBo, ${b}`, 'out'],
     [`**Not going (2)**\n${b}\n${c}`, 'out out'],
     [`Unsubscribed:\nBo - ${b}\nDi\nCy - ${c}`, 'out out'],
-    [`Ana - ${a}\n\nDi Dunn (no email)\nBo - ${b}`, 'in in'],
     [`# Unsubscribed\n## 2024\n${b}\n## 2025\n${c}\n# Active\n${a}`, 'out out in'],
     [`Unsubscribed:\nTo: ${a}, ${b}`, 'out out'],
     [`Unsubscribed:\n2024:\n${b}\n2025:\n${c}\nActive:\n${a}`, 'out out in'],
@@ -110,14 +114,12 @@ describe.each([
     [`Unsubscribed:\nMarch:\n${b}`, 'out'],
     [`Declined:\nGoing:\n${a}`, 'in'],
     [`Not coming\nAna - ${a}\nDi\nBo - ${b}`, 'out out'],
-    [`Unsubscribed:\n${a}\n\nDi Dunn\n${b}`, 'out out'],
     [`${a}\n\nNote: these unsubscribed\n${b}`, 'in ?'],
     [`${a}\n\nUnsubscribed (told ${c}):\n${b}`, 'in out'],
     [`Declined: Ana <${a}>; Bo <${b}>\nCy <${c}>`, 'out out in'],
     [`Declined: Ana <${a}>;\nBo <${b}>\nAccepted: Cy <${c}>`, 'out out in'],
     [`Declined: ${a}, ${b}; Going: ${c}`, 'out out in'],
     [`Ana, ${a}\nUnsubscribed:\nBo, ${b}`, 'in out'],
-    [`Name\tEmail\nAna\t${a}\nUnsubscribed\t\nBo\t${b}`, 'in out'],
     [`Name,Email\nAna,${a}\nBo,<${b}> (unsubscribed)`, 'in out'],
     [`${a}\n${b}\n\nNot going:\n${b}`, 'in out'],
     [`${b} - asked to be removed\n${b}`, '?'],
@@ -129,7 +131,10 @@ describe.each([
     [`Ana - ${a}\nBo - ${b} - peruttu`, 'in ?', 'peruttu'],
     [`${a}\n${b} (no longer interested)`, 'in ?', 'no longer interested'],
     [`Ana - ${a}\n❌ Bo - ${b}`, 'in ?', '❌'],
-    [`${a}\nFormer members\n${b}`, 'in ?', 'Former members'],
+    [`${a}\nFormer members\n${b}`, 'in in', 'Former members'],
+    [`Do not email these, they left:\nAna, ${a}\nBo, ${b}`, '? ?', 'Do not email these, they left'],
+    [`Ana - ${a}\n\nDi Dunn (no email)\nBo - ${b}`, 'in ?', 'Di Dunn (no email)'],
+    [`Ana <${a}> (invited by ${c})\nBo <${b}>`, '? in', `invited by ${c}`],
     [`Crew: ${a}, ${b}\nCc: ${c}`, '? ? in', 'Crew'],
     [`${a}\nMaybe:\n${b}`, 'in unconfirmed', 'Maybe'],
     [`Ana - maybe - ${a}\nBo - ${b}`, 'unconfirmed in', 'maybe'],
@@ -143,6 +148,98 @@ describe.each([
     expect(await statuses(text, { ...kind, ...form })).toBe(inForm)
     expect(await statuses(text, kind)).toBe(inForm.replace(/\S+/g, 'in'))
     expect((await paste(text, kind)).said).toContainEqual(expect.stringContaining(`“${words}”`))
+  })
+})
+
+it.each([
+  [`Unsubscribed:\n${a}\n\nDi Dunn\n${b}`, 'out ?', 'out out'],
+  [`Unsubscribed:\n${a}\n\nCurrent members\n${b}`, 'out ?', 'out in'],
+  [`Name\tEmail\nAna\t${a}\nUnsubscribed\t\nBo\t${b}`, '? ?', 'in out'],
+  [`${a}\n${b}\nBounced`, 'in ?', 'in in'],
+  [`Ana\n${a}\nUnsubscribed\n\nBo\n${b}\nSubscribed\n\nCy\n${c}`, '? ? in', 'in out in'],
+  [`Ana, ${a}\n  asked to be removed\nBo, ${b}`, '? in', 'in in'],
+  [`Ana, ${a}\n(unsubscribed)\nBo, ${b}`, 'out in', 'in in'],
+  [`${a}\nStatus: maybe\n${b}`, 'unconfirmed in', 'in in'],
+  [`Crew (ask ${c}):\n${a}`, 'in', 'in in'],
+  [`1. Ana, ${a}, not coming this time\n2. Bo, ${b}`, '? in', '? in'],
+  [`Email,Notes\n${a},please remove from list\n${b},vegan`, '? in', 'in in'],
+  [`Email,Anything else?\n${a},Please unsubscribe me\n${b},Thanks`, '? in', 'in in'],
+  [`Email,Join our mailing list?\n${a},Yes\n${b},`, '? ?', '? in'],
+  [`Email,Stay in touch\n${a},Sign me up\n${b},\n${c},Sign me up`, '? ? ?', '? in ?'],
+  [`Name,Email\nAna,${a},no\nBo,${b}`, '? in', '? in'],
+  [`Email,Remarks\n${a},vegan\n${b},`, '? in', '? in'],
+])('asks in the form, and takes no one from a program, in %j', async (text, inForm, forProgram) => {
+  expect([await statuses(text, form), await statuses(text)]).toEqual([inForm, forProgram])
+})
+
+it.each([
+  `1. Ana Lima, ${a}\n2. Bo Berg, ${b}`,
+  `Book club\n- Ana Lima, ${a}\n- Bo Berg, ${b}`,
+  `# Book club\nMembers:\n1.\tAna Lima\t${a}\n2.\tBo Berg\t${b}`,
+  `Guests: Ana Lima <${a}>, Bo Berg <${b}>`,
+  `ana lima, ${a}\nbo berg, ${b}`,
+])('keeps the names and asks nothing in %j', async (text) => {
+  for (const options of [form, {}]) {
+    const { rows, statusColumns } = await paste(text, options)
+
+    expect(rows.flatMap(({ email, name }) => (email ? name.toLowerCase() : []))).toEqual(['ana lima', 'bo berg'])
+    expect(statusColumns).toEqual([])
+  }
+})
+
+it.each([
+  [`To: Ana Lima; Bo Young; ${c}`, ''],
+  [`To: Ana Lima, Bo Young, ${c}`, ''],
+  [`Cc: 'Ana Lima'; 'Bo Young'; Chen, Cy <${c}>`, 'Chen, Cy'],
+  [`To: Ana Lima, Bo Young, Cy Chen <${c}>`, 'Cy Chen'],
+])('gives an address no other recipient’s name in %j', async (text, name) => {
+  const { rows, said } = await paste(text, form)
+
+  expect(rows[0]).toMatchObject({ email: c, name })
+  expect(said).toEqual([expect.stringContaining('Ana Lima'), expect.stringContaining('Bo Young')])
+})
+
+it('settles an unclear line only by an answer for its own group', async () => {
+  const text = `${a}\nUnsubscribed\n${b}`
+  const [above, below] = ['Above “Unsubscribed”', 'Below “Unsubscribed”']
+  const answered = (...meanings: NonNullable<ImportOptions['meanings']>) => statuses(text, { ...form, meanings })
+
+  expect((await paste(text, form)).statusColumns).toMatchObject([
+    { column: 5, needsAnswerForEach: true, values: [{ value: above }, { value: below }] },
+  ])
+  expect(await answered({ column: 4, means: 'yes' }, { column: 5, means: 'yes' })).toBe('? ?')
+  expect(await answered({ column: 5, value: above, means: 'no' }, { column: 5, value: below, means: 'yes' })).toBe(
+    'out in',
+  )
+  expect(await answered({ column: 4, value: 'Unsubscribed', means: 'no' })).toBe('in out')
+})
+
+it('keeps to `meanings` that were written for the headings of release 0.14.0', async () => {
+  const text = `${a}\n\nFormer members\n${b}\n\nCurrent members\n${c}`
+  const table = `Name,Email\nAna,${a}\nDeleted User,\nBo,${b}`
+
+  expect(await statuses(text, { meanings: [{ column: 4, value: 'Former members', means: 'no' }] })).toBe('in out in')
+  expect(await statuses(`People who unsubscribed\n${a}`, { meanings: [{ column: 4, means: 'no' }] })).toBe('out')
+  expect(await statuses(table, { meanings: [{ column: 4, means: 'yes' }] })).toBe('in in')
+})
+
+it('tells a program which heading leaves people out', async () => {
+  const { said } = await paste(`${a}\nBounced\n${b}`)
+
+  expect(said).toEqual([':2 We leave out the people below “Bounced”.'])
+})
+
+it('gives the form each person’s other words and cells, and keeps a program’s rows as they were', async () => {
+  const table = `Id,Name,Email,Notes\n1001,Ana,${a},${'long '.repeat(30)}\n,Bo,${b},`
+
+  expect((await paste(table, form)).rows.map(({ words }) => words)).toEqual([
+    `${'long '.repeat(11)}long…, 1001`,
+    undefined,
+  ])
+  expect((await paste(table)).rows[0]).not.toHaveProperty('words')
+  expect(await paste(`Ana - ${a} - 555-010-0100`, form)).toMatchObject({
+    rows: [{ words: '555-010-0100' }],
+    problems: [{ isBesideAddress: true }],
   })
 })
 
@@ -174,7 +271,6 @@ it.each([
   `${a}, invited by ${c}\n${b}, invited by ${c}`,
   `Exported by ${c}\nName,Email\nAna,${a}\nBo,${b}`,
   `Exported by ${c}\nEmail\n${a}\n${b}`,
-  `Ana <${a}> (invited by ${c})\nBo <${b}>`,
 ])('names the address that it doesn’t import in %j', async (text) => {
   const { rows, said } = await paste(text, form)
 
@@ -182,7 +278,7 @@ it.each([
   expect(said).toEqual([expect.stringContaining(c)])
 })
 
-it('loses no address and no word, and takes no one who opted out', async () => {
+it('loses no address and no word, takes no one who opted out, and gives a program all others', async () => {
   const person = fc.record({
     shape: fc.constantFrom('@', 'N <@>', '"N" <@>', "'N' <@<mailto:@>>", 'N (@)', 'N - @', '@ (N)', 'Berg, N <@>'),
     after: fc.constantFrom('', '', ' (W)', ' - W', ' (unsubscribed)', ' - asked to be removed', ' (W, opted out)'),
@@ -197,15 +293,18 @@ it('loses no address and no word, and takes no one who opted out', async () => {
   const property = fc.asyncProperty(fc.array(section, { minLength: 1, maxLength: 3 }), options, async (all, chosen) => {
     let count = 0
     const optedOut: string[] = []
+    let outerHeading = ''
     const sections = all.map(({ heading, separator, people }) => {
+      if (heading.startsWith('#')) outerHeading = heading
       const written = people.map(({ shape, after }, at) => {
         const address = `p${count++}@example.org`
         const hasLabel = heading.includes('Declined') && (at === 0 || /[,;]/.test(separator))
-        if (hasLabel || /unsub|not going|removed|opted/i.test(heading + after)) optedOut.push(address)
+        if (hasLabel || /unsub|not going|removed|opted/i.test(outerHeading + heading + after)) optedOut.push(address)
         return shape.replaceAll('@', address).replace('N', `Zq${'x'.repeat(count)}n`) + after
       })
       return heading + written.join(separator)
     })
+    const everyone = count
     const text = sections.join('\n').replace(/W/g, () => `zq${'x'.repeat(count++)}w`)
 
     const { rows, problems, statusColumns } = await paste(text, chosen)
@@ -213,6 +312,7 @@ it('loses no address and no word, and takes no one who opted out', async () => {
     const taken = (await entriesOf(text, chosen)).filter(({ status }) => status === 'yes').map(({ email }) => email)
     expect(text.match(/p\d+@example\.org|zqx*[nw]/gi)?.filter((word) => !shown.includes(word))).toEqual([])
     expect(taken.filter((email) => optedOut.includes(email))).toEqual([])
+    if (!chosen.askAboutWords) expect(taken).toHaveLength(everyone - optedOut.length)
   })
   await fc.assert(property, { seed: 1, numRuns: 200 })
 })

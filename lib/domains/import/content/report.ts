@@ -43,7 +43,12 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   const applicable = plan.problems.filter((problem) => !compared.withdrawn?.has(problem))
   const aboutList = (compared.warnings ?? []).map((message): Problem => ({ file, line: null, message }))
   const aboutLines = (plan.people?.remarks ?? []).map(
-    (remark): Problem => ({ file, line: remark.line, message: remarkMessageOf(remark) }),
+    (remark): Problem => ({
+      file,
+      line: remark.line,
+      message: remarkMessageOf(remark),
+      ...(remark.beside && { code: 'beside-address' }),
+    }),
   )
   const all = [...applicable, ...aboutList, ...aboutLines, ...(compared.problems ?? plan.exported?.remarks ?? [])]
   const problems = joinEqualRemarks(all)
@@ -91,7 +96,14 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
     counts: Object.fromEntries(outcomes.map((outcome) => [outcome, countOf(outcome)])) as Report['counts'],
     rows: outcomes
       .flatMap((outcome) => entriesWith(outcome).slice(0, maxListedRows))
-      .map(({ line, email, name, outcome, note }) => ({ line, email, name, outcome, note })),
+      .map(({ line, email, name, outcome, note, words }) => ({
+        line,
+        email,
+        name,
+        outcome,
+        note,
+        ...(words && { words }),
+      })),
   }
 }
 
@@ -113,6 +125,7 @@ function joinEqualRemarks(problems: readonly Problem[]): Report['problems'] {
       ...first,
       message: title ? `“${title}”: ${message}` : message,
       ...(others[0] && { count: others.length + 1, others: others.slice(0, maxListedRows) }),
+      ...(same[0]?.code === 'beside-address' && { isBesideAddress: true as const }),
       ...(same.some(isAboutOldLink) && { isOldLink: true as const }),
     }
   })

@@ -2,8 +2,8 @@ import { Readable } from 'node:stream'
 import { setImmediate as pause } from 'node:timers/promises'
 import { CsvError, parse } from 'csv-parse'
 import { tableLimits } from '#domains/import/files/memory-limits'
+import { isOneAddress } from '#domains/import/rules-addresses'
 import {
-  looksLikeEmail,
   maxBy,
   maxColumns,
   maxRowsRead,
@@ -21,7 +21,7 @@ const chunkSize = 64 * 1024
  * Parses CSV that is delimited by commas, semicolons, tabs or pipes. To detect the delimiter, `isKey` recognizes a cell
  * that each row should have, by default an email address.
  */
-export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Result<Row[]>> {
+export async function readCsv(text: string, isKey = isOneAddress): Promise<Result<Row[]>> {
   const delimiter = delimiterOf(text.slice(0, chunkSize), isKey)
   const rows: Row[] = []
   let lastLine = 0
@@ -91,5 +91,5 @@ function delimiterOf(sample: string, isKey: (cell: string) => boolean): string {
 /** Whether a stray quotation mark has merged several rows into one cell, up to the next quotation mark. */
 function hasMergedRows({ cells, width }: Row, delimiter: string): boolean {
   const lines = cells.filter((cell) => cell.includes('\n')).flatMap((cell) => cell.split('\n'))
-  return lines.map((line) => line.split(delimiter)).some((parts) => parts.length >= width && parts.some(looksLikeEmail))
+  return lines.map((line) => line.split(delimiter)).some((parts) => parts.length >= width && parts.some(isOneAddress))
 }

@@ -7,13 +7,14 @@ import {
 } from '#domains/import/markdown/link-to-resource'
 import { passcodeLabel } from '#domains/import/markdown/passcode-columns'
 import type { PlannedResource, ReaderContext } from '#domains/import/planned-item-types'
-import { headerSearchRows, looksLikeEmail, maxBy, type Row } from '#domains/import/rules-table-rows'
+import { isOneAddress } from '#domains/import/rules-addresses'
+import { headerSearchRows, maxBy, type Row } from '#domains/import/rules-table-rows'
 import { yieldIfBusy } from '#domains/import/yield-to-event-loop'
 import { t } from '#lib/translation/t'
 import { readCsv } from './csv.ts'
 
 const isUrl = (cell = '') => /^(?:https?:\/\/|www\.)[^\s"]+$/i.test(cell)
-const hasEmail = ({ cells }: Row) => cells.some((cell) => looksLikeEmail(cell) && !isUrl(cell))
+const hasEmail = ({ cells }: Row) => cells.some((cell) => isOneAddress(cell) && !isUrl(cell))
 
 /** Matches headers of a member list, which can have profile URLs and no email addresses. */
 const peopleHeader =

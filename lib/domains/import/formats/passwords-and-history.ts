@@ -1,5 +1,5 @@
 import { passcodeWord } from '#domains/import/calls/remove-call-details-from-text'
-import { looksLikeEmail } from '#domains/import/rules-table-rows'
+import { isOneAddress } from '#domains/import/rules-addresses'
 import { t } from '#lib/translation/t'
 
 const passwordField = new RegExp(
@@ -30,7 +30,7 @@ function isHeaderlessLoginTable(text: string): boolean {
     const host = URL.parse(url)?.hostname
     if (!host || !/\p{L}/u.test(user) || !/^(?!https?:|\d{4}-)\S{6,128}$/.test(password)) return false
     const isMixed = /\p{L}/u.test(password) && /\d/.test(password)
-    return [name === host, looksLikeEmail(user), isMixed, /[!$%^&*?]/.test(password)].filter(Boolean).length >= 2
+    return [name === host, isOneAddress(user), isMixed, /[!$%^&*?]/.test(password)].filter(Boolean).length >= 2
   })
   return Boolean(lines[0]?.includes('://')) && logins.length >= lines.length / 2
 }

@@ -1,4 +1,5 @@
 import { decodeWords } from 'postal-mime'
+import { mayBeAddress } from '#domains/import/rules-addresses'
 import { labelOf } from './rules-pasted-lines.ts'
 import { statusInWords } from './rules-status-in-words.ts'
 import { yesOrNoIn } from './rules-status-keywords.ts'
@@ -7,7 +8,6 @@ import {
   isNameOf,
   isWrittenLikeName,
   joinWords,
-  mayBeAddress,
   partSeparator,
   partsOf,
   trimPunctuation,

@@ -1,7 +1,8 @@
+import { mayBeAddress } from '#domains/import/rules-addresses'
 import type { WrittenPerson } from './pasted-person.ts'
-import { labelOf } from './rules-pasted-lines.ts'
+import { labelOf, mailLabel } from './rules-pasted-lines.ts'
 import { statusInWords } from './rules-status-in-words.ts'
-import { comparableAddress, isWrittenLikeName, mayBeAddress, word } from './rules-words.ts'
+import { comparableAddress, isWrittenLikeName, word } from './rules-words.ts'
 
 /** The text up to `separator`, which is empty if only spaces or words come before the next address. */
 export type Piece = WrittenPerson & { separator: string }
@@ -9,8 +10,10 @@ export type Piece = WrittenPerson & { separator: string }
 /** Cuts a line into one piece for each person. A piece without an address has its text in `before`. */
 export function piecesOf(text: string): Piece[] {
   // `ana lima@example.org` is one mistyped address, not a name and an address.
-  const isMistyped = !text.includes('@') || /^[a-z\d._-]+ [^\s<([]+$/.test(text.trim())
-  return isMistyped ? [{ before: text, address: '', after: '', separator: '' }] : groupPieces(splitLine(text))
+  const isMistyped = !mayBeAddress(text) || /^[a-z\d._-]+ [^\s<([]+$/.test(text.trim())
+  return isMistyped
+    ? [{ before: text, address: '', after: '', separator: '' }]
+    : groupPieces(splitLine(text), mailLabel.test(text))
 }
 
 /** Splits at commas and semicolons, and before each further address. Brackets after an address are never split. */
@@ -58,15 +61,17 @@ const isMistypedAddress = ({ before, address }: Piece) =>
   !address && /^\s*[\w.-]+\.[a-z]{2,}\s*$|<[^<>@]+>/.test(before.slice(0, 300))
 
 /** Gives each piece without an address to the person before or after it, unless it stands for someone else. */
-function groupPieces(pieces: readonly Piece[]): Piece[] {
+function groupPieces(pieces: readonly Piece[], isToLine: boolean): Piece[] {
   const last = pieces.findLastIndex(({ address }) => address)
-  const isOnePerson = pieces.findIndex(({ address }) => address) === last
+  const commasSeparatePeople = isToLine && pieces.slice(0, -1).every(({ separator }) => separator !== ';')
+  const isOnePerson = !isToLine && pieces.findIndex(({ address }) => address) === last
   const grouped: Piece[] = []
   let nameStart = ''
   for (const [at, piece] of pieces.entries()) {
     const previous = grouped.at(-1)
     const { before, address, separator } = piece
-    const isInName = at < last && (isOnePerson || separator === ',')
+    const isOtherRecipient = commasSeparatePeople && !mayBeSurname(piece, pieces[at + 1])
+    const isInName = at < last && (isOnePerson || (separator === ',' && !isOtherRecipient))
     if (address || isMistypedAddress(piece)) {
       grouped.push({ ...piece, before: nameStart + before })
       nameStart = ''
@@ -80,6 +85,12 @@ function groupPieces(pieces: readonly Piece[]): Piece[] {
     }
   }
   return grouped
+}
+
+/** `Lima, Ana <…>` is one name. `Ana Lima, Bo Berg <…>` and `Ana Lima, bo@…` are two people. */
+function mayBeSurname(piece: Piece, next: Piece | undefined): boolean {
+  const [own = [], other = []] = [piece, next].map((one) => one?.before.replace(mailLabel, '').match(/\S+/g) ?? [])
+  return other.length > 0 && (own.length <= 1 || other.length === 1)
 }
 
 /** Whether a text without an address is about the person before it. After `Declined:`, it is someone else. */

@@ -1,7 +1,8 @@
 import { setImmediate as pause } from 'node:timers/promises'
+import { mayBeAddress } from '#domains/import/rules-addresses'
 import { maxColumns, type Row, tooManyRowsError, unreadableFileError } from '#domains/import/rules-table-rows'
 import type { ImportOptions } from '#domains/import/schema'
-import { type Columns, columnKinds, maxRows, type StatusColumn } from '#domains/import/view'
+import { anyDate, type Columns, columnKinds, maxRows, type StatusColumn } from '#domains/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { parsePastedLine } from './pasted-line.ts'
@@ -9,19 +10,21 @@ import { personEntriesOf, shorten } from './person-entries.ts'
 import type { Remark } from './remarks.ts'
 import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-guess-columns.ts'
-import { headingsByLine, headingsOfTable } from './rules-headings.ts'
-import { joinWrappedLines, type PastedLine } from './rules-pasted-lines.ts'
+import { joinWrappedLines, type PastedLine, withoutListMark } from './rules-pasted-lines.ts'
 import { maySayNo } from './rules-status-in-words.ts'
-import { columnRulesOf, statusColumnRulesOf } from './rules-status-keywords.ts'
+import { type ColumnRules, columnRulesOf, statusColumnRulesOf } from './rules-status-keywords.ts'
 import {
   type ColumnStatuses,
   isHigherPriorityStatus,
+  isPlainWords,
   normalizeCellValue,
   readColumnStatuses,
 } from './rules-statuses.ts'
-import { joinWords } from './rules-words.ts'
+import { hasAddressInCell, listLineOf, rowsAboutPersonAbove } from './rules-table-lines.ts'
+import { isPhoneNumber, joinWords } from './rules-words.ts'
+import { readHeadings } from './rules-words-above.ts'
 import { readSignUpTimes } from './sign-up-times.ts'
-import { type PersonWithWords, readWordsAsColumns } from './words-as-columns.ts'
+import { headingColumnOf, type PersonWithWords, readWordsAsColumns } from './words-as-columns.ts'
 
 /** The people in a file, before they are compared with the site. `remarks` quote what is in no entry. */
 export type PeopleList = {
@@ -39,11 +42,18 @@ type RowStatus = Pick<PersonEntry, 'status' | 'note'>
 
 const defaultStatus: RowStatus = { status: 'yes', note: '' }
 
-/** Reads the people in a table. Columns that the organizer chose override the guessed ones. */
+/** A line of text is read like a table of two columns: name and address. */
+const textWidth = 2
+
+/**
+ * Reads the people in a table. Columns that the organizer chose override the guessed ones.
+ * @param textLines - the lines of a text file
+ */
 export async function peopleFromTable(
   all: readonly Row[],
   options: ListOptions,
   warnings: string[] = [],
+  textLines: readonly string[] = [],
 ): Promise<Result<PeopleList>> {
   const header = findHeader(all)
   const below = header ? all.slice(all.indexOf(header) + 1) : all
@@ -53,20 +63,35 @@ export async function peopleFromTable(
       t('This table has more than {most} columns. Delete the ones you don’t need.', { most: maxColumns }),
     )
   const titles = Array.from({ length: width }, (_, at) => header?.cells[at] ?? '')
-  const sample = below.filter(hasAtSign).slice(0, 1000)
+  const sample = below.filter(hasAddressInCell).slice(0, 1000)
   const guessed = guessColumns(titles, sample, width)
   const columns = { ...guessed }
   for (const kind of columnKinds) columns[kind] = options.columns?.[kind] ?? guessed[kind]
-  const { byLine, headings } = headingsOfTable(all, header, columns.status)
   const missing = Math.max(...Object.values(columns))
   if (missing > width) return noSuchColumn(missing, width)
+
+  const wordsBelow = rowsAboutPersonAbove(below, textLines)
+  const lines = all.map((row) => {
+    // In a first column of statuses, a row's only cell is someone's status.
+    const mayBeHeading = row !== header && columns.status !== 1 && !wordsBelow.has(row.line)
+    return listLineOf(row, { hasHeader: header !== undefined, mayBeHeading })
+  })
+  const { byLine, headings } = readHeadings(lines, headingMeaningsOf(options, width), options.askAboutWords)
+  // Programs have always got the person above such a row.
+  if (!options.askAboutWords) wordsBelow.clear()
+
   // Drop repeated header rows, which concatenated files have.
   const emailTitle = titles[columns.email - 1]
   const rows = below.filter(
-    ({ line, cells }) => byLine.has(line) && (!emailTitle || cells[columns.email - 1] !== emailTitle),
+    ({ line, cells }) =>
+      byLine.has(line) && !wordsBelow.has(line) && (!emailTitle || cells[columns.email - 1] !== emailTitle),
   )
   const unread = [columns.email, columns.name, columns.lastName, columns.status === 0 ? guessed.status : 0]
-  const read = await readStatusColumns(rows.filter(hasAtSign), titles, unread, options)
+  const read = await readStatusColumns(
+    rows.filter(hasAddressInCell),
+    { titles, unread, hasNames: columns.name > 0 },
+    options,
+  )
   if (!read.ok) return read
 
   const withStatus = rows.map((row) => ({ ...row, ...rowStatusOf(row.cells, read.value) }))
@@ -74,21 +99,9 @@ export async function peopleFromTable(
   const times = await readSignUpTimes({ titles, rows, waiting }, options.dates, warnings)
 
   const written = withStatus.values().flatMap(({ line, cells, status, note }): PersonWithWords[] => {
-    const [address = '', nameCell = '', last = ''] = columnKinds.map((kind) => cells[columns[kind] - 1])
-    const first = nameInCell(nameCell)
-    const statusInfo = { line, status, note, waitsSince: times.get(line), heading: byLine.get(line) }
-    const name = first.endsWith(` ${last}`) ? first : `${first} ${last}`.trim()
-    const isPlain = !/[<:;,]/.test(address) && address.split('@').length <= 2
-    const found = isPlain ? [] : parsePastedLine(address)
-    const words = maySayNo(name) ? name : ''
-    if (found.length === 0) return [{ ...statusInfo, name, address, words }]
-    return found.map((one) => ({
-      ...one,
-      ...statusInfo,
-      name: name || one.name,
-      words: joinWords([words, one.words]),
-      statusCountsForPrograms: false,
-    }))
+    const otherCells = options.askAboutWords ? otherCellsOf(cells, columns) : ''
+    const ofRow = { line, status, note, waitsSince: times.get(line), otherCells, ...byLine.get(line) }
+    return peopleInRow(cells, columns, wordsBelow.get(line + 1)).map((person) => ({ ...person, ...ofRow }))
   })
   const listed = await readListedPeople(written, headings, width, options)
   if (!listed.ok) return listed
@@ -97,8 +110,10 @@ export async function peopleFromTable(
     ...read.value.map(({ statuses: _statuses, ...column }) => column),
     ...listed.value.statusColumns,
   ]
+  // What release 0.14.0 took for a heading may be none now, so an answer for that column is never refused.
   const stray = options.meanings?.find(
-    ({ column }) => column > width && !statusColumns.some((one) => one.column === column),
+    ({ column }) =>
+      column > width && column !== headingColumnOf(width) && !statusColumns.some((one) => one.column === column),
   )
   if (stray) return noSuchColumn(stray.column, width)
 
@@ -109,15 +124,45 @@ export async function peopleFromTable(
 const noSuchColumn = (column: number, last: number) =>
   fail('invalid', 'no-such-column', t('There’s no column {column}. The last one is {last}.', { column, last }))
 
+const headingMeaningsOf = ({ meanings = [] }: ListOptions, width: number) =>
+  meanings.filter(({ column }) => column === headingColumnOf(width))
+
+type PersonInRow = Pick<PersonWithWords, 'name' | 'address' | 'words' | 'label'>
+
+/** A row has several people if its cell for the address has. */
+function peopleInRow(cells: readonly string[], columns: Columns, wordsBelow = ''): PersonInRow[] {
+  const [address = '', nameCell = '', last = ''] = columnKinds.map((kind) => cells[columns[kind] - 1])
+  const first = nameInCell(withoutListMark(nameCell))
+  const name = first.endsWith(` ${last}`) ? first : `${first} ${last}`.trim()
+  const words = [maySayNo(name) ? name : '', wordsBelow]
+
+  const isPlain = !/[<:;,]/.test(address) && address.split('@').length <= 2
+  const found = isPlain ? [] : parsePastedLine(address)
+  if (found.length === 0) return [{ name, address, words: joinWords(words) }]
+
+  return found.map((one) => ({
+    name: name || one.name,
+    address: one.address,
+    label: one.label,
+    words: joinWords([...words, one.words]),
+  }))
+}
+
+/** The cells that aren't imported. Words come first, since the preview has room for only a few. */
+function otherCellsOf(cells: readonly string[], { email, name, lastName }: Columns): string {
+  const others = cells
+    .filter((cell, at) => cell && ![email, name, lastName].includes(at + 1))
+    .map((cell) => shorten(cell))
+  return [...others.filter(isPlainWords), ...others.filter((cell) => !isPlainWords(cell))].slice(0, 20).join(', ')
+}
+
 /** The name in a cell that may be `Name <address>`. A cell with several people has no one name. */
 function nameInCell(cell: string): string {
-  if (!cell.includes('@') || !cell.includes('<')) return cell
+  if (!mayBeAddress(cell) || !cell.includes('<')) return cell
 
   const [only, other] = parsePastedLine(cell)
   return only && !other ? only.name : ''
 }
-
-const hasAtSign = ({ cells }: Row) => cells.some((cell) => cell.includes('@'))
 
 type ReadColumn = StatusColumn & ColumnStatuses
 
@@ -127,9 +172,8 @@ type ReadColumn = StatusColumn & ColumnStatuses
  */
 async function readStatusColumns(
   rows: readonly Row[],
-  titles: readonly string[],
-  unread: readonly number[],
-  { columns, meanings = [], eventId }: ListOptions,
+  { titles, unread, hasNames }: { titles: readonly string[]; unread: readonly number[]; hasNames: boolean },
+  { columns, meanings = [], eventId, askAboutWords = false }: ListOptions,
 ): Promise<Result<ReadColumn[]>> {
   const found: ReadColumn[] = []
   for (const [at, title] of titles.entries()) {
@@ -138,11 +182,15 @@ async function readStatusColumns(
     const isChosen = column === columns?.status
     if (unread.includes(column) && !isChosen && decisions.length === 0) continue
     await pause()
-    const reading = (isChosen ? statusColumnRulesOf : columnRulesOf)(title, Boolean(eventId))
     const cells = rows.map((row) => row.cells[at] ?? '')
+    const usual = (isChosen ? statusColumnRulesOf : columnRulesOf)(title, Boolean(eventId))
+    const isBesideAddress = askAboutWords && !isChosen && !title
+    const reading = isBesideAddress ? rulesWithoutHeader(usual, cells, hasNames) : { ...usual, askAboutWords }
     const read = readColumnStatuses(cells, reading, decisions, Boolean(eventId))
     if (!read) continue
     const listed = new Set(read.values.map(({ value }) => normalizeCellValue(value)))
+    // Release 0.14.0 took phone numbers for dates.
+    if (isBesideAddress) listed.add(anyDate)
     const stray = decisions.find(({ value }) => value !== undefined && !listed.has(normalizeCellValue(value)))
     if (stray)
       return fail(
@@ -153,6 +201,17 @@ async function readStatusColumns(
     found.push({ column, header: shorten(title, 200), ...read })
   }
   return ok(found)
+}
+
+/** Without a header, words in a column are words beside the address, unless they may be the names. */
+function rulesWithoutHeader(usual: ColumnRules, cells: readonly string[], hasNames: boolean): ColumnRules {
+  const filled = cells.filter(Boolean)
+  if (filled.every(isPhoneNumber)) return { asks: 'never' }
+
+  const hasWords = filled.some((cell) => /\p{L}/u.test(cell) && isPlainWords(cell))
+  const mayBeNames = !hasNames && filled.length === cells.length
+  const statusIn: ColumnRules['statusIn'] = (cell) => (isPhoneNumber(cell) ? ['yes', cell] : undefined)
+  return hasWords && !mayBeNames ? { asks: 'always', statusIn } : usual
 }
 
 /** A row's status, with a note that quotes the cell it comes from. */
@@ -172,26 +231,19 @@ export async function peopleFromText(text: string, options: ListOptions, header?
 
   // An address above the header is part of a title.
   const start = header?.line ?? 0
-  const isSkipped = (line: string, at: number) => at + 1 === start || (at < start && line.includes('@'))
-  const lines = joinWrappedLines(text.split('\n').map((line, at) => (isSkipped(line, at) ? '' : line)))
-  const headings = headingsByLine(lines)
+  const isSkipped = (line: string, at: number) => at + 1 === start || (at < start && mayBeAddress(line))
+  const kept = text.split('\n').map((line, at) => (isSkipped(line, at) ? '' : line))
+  const lines = joinWrappedLines(kept, options.askAboutWords).map(({ line, text }) => {
+    const lastLine = line + text.split('\n').length - 1
+    return { line, text, lastLine, hasAddress: mayBeAddress(text), isCell: false }
+  })
+  const { byLine, headings } = readHeadings(lines, headingMeaningsOf(options, textWidth), options.askAboutWords)
   const written = lines.values().flatMap(({ line, text }) => {
-    const people = headings.has(line) ? parsePastedLine(text) : []
-    return people.map((one) => ({
-      ...one,
-      ...defaultStatus,
-      line: line + one.linesBefore,
-      heading: headings.get(line),
-    }))
+    const people = byLine.has(line) ? parsePastedLine(text) : []
+    return people.map((one) => ({ ...one, ...defaultStatus, ...byLine.get(line), line: line + one.linesBefore }))
   })
 
-  // A line of text is read like a table of two columns: name and address.
-  const read = await readListedPeople(
-    written,
-    lines.filter(({ line }) => !headings.has(line)),
-    2,
-    options,
-  )
+  const read = await readListedPeople(written, headings, textWidth, options)
   if (!read.ok) return read
   return ok({ ...read.value, headers: [], columns: { email: 0, name: 0, lastName: 0, status: 0 } })
 }
@@ -210,7 +262,7 @@ async function readListedPeople(
   }
 
   const { people, statusColumns, remarks } = await readWordsAsColumns(listed, headings, width, options)
-  return ok({ entries: await personEntriesOf(people, Boolean(options.eventId)), statusColumns, remarks })
+  return ok({ entries: await personEntriesOf(people, options), statusColumns, remarks })
 }
 
 function describeCell(column: number, header: string, value: string): string {

@@ -1,5 +1,7 @@
 import { setImmediate as pause } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
+import { mayBeAddress } from '#domains/import/rules-addresses'
+import type { ImportOptions } from '#domains/import/schema'
 import { personName } from '#domains/people/person/schema'
 import { emailAddress, prose } from '#lib/text/schemas'
 import { t, tField } from '#lib/translation/t'
@@ -10,10 +12,17 @@ import { isHigherPriorityStatus } from './rules-statuses.ts'
 export type ListedPerson = Pick<PersonEntry, 'line' | 'name' | 'status' | 'note' | 'waitsSince'> & {
   address: string
   isFinal?: boolean
+  /** The words beside the address that are not the name. */
+  words?: string
+  /** The cells of a table's other columns. */
+  otherCells?: string
 }
 
 /** Checks names and addresses. A repeated address gives its name and status to its first entry. */
-export async function personEntriesOf(listed: readonly ListedPerson[], forGuests: boolean): Promise<PersonEntry[]> {
+export async function personEntriesOf(
+  listed: readonly ListedPerson[],
+  { eventId, askAboutWords }: Pick<ImportOptions, 'eventId' | 'askAboutWords'>,
+): Promise<PersonEntry[]> {
   const entries: PersonEntry[] = []
   const firsts = new Map<string, PersonEntry>()
   const finals = new Set<string>()
@@ -21,6 +30,8 @@ export async function personEntriesOf(listed: readonly ListedPerson[], forGuests
     // Yield, so that the server can answer other requests.
     if (entries.length % 1000 === 999) await pause()
     const entry = personEntryOf(one)
+    const words = askAboutWords && [one.words, one.otherCells].filter(Boolean).join(', ')
+    if (words) entry.words = shorten(words, 160)
     if (one.isFinal) finals.add(entry.email)
     const first = firsts.get(entry.email)
     entries.push(
@@ -29,7 +40,7 @@ export async function personEntriesOf(listed: readonly ListedPerson[], forGuests
     if (first) {
       first.name ||= entry.name
       if (compareWaitingTimes(entry, first) < 0) first.waitsSince = entry.waitsSince
-      if (isHigherPriorityStatus(entry.status, first.status, forGuests && !finals.has(entry.email)))
+      if (isHigherPriorityStatus(entry.status, first.status, Boolean(eventId) && !finals.has(entry.email)))
         Object.assign(first, { status: entry.status, note: entry.note })
     } else if (entry.outcome === 'new') firsts.set(entry.email, entry)
   }
@@ -50,7 +61,7 @@ function personEntryOf({
 }: ListedPerson): PersonEntry {
   // Other guests can see names, so drop a name that contains an email address.
   const name =
-    !given || /\S@\S/.test(given)
+    !given || mayBeAddress(given)
       ? ''
       : (cleanName.safeParse(shorten(stripVTControlCharacters(given).replace(/[\s\p{Cc}]+/gu, ' '))).data ?? '')
   const email = emailIn(address)

@@ -1,7 +1,8 @@
 import { decodeText } from '#domains/import/files/decode-text'
 import { readCsv } from '#domains/import/formats/csv'
 import { readExcel, type Sheet } from '#domains/import/formats/excel'
-import { looksLikeEmail, maxBy, type Row, unreadableFileError } from '#domains/import/rules-table-rows'
+import { isOneAddress } from '#domains/import/rules-addresses'
+import { maxBy, type Row, unreadableFileError } from '#domains/import/rules-table-rows'
 import { saveAsAdvice, unsupportedFormatMessage } from '#domains/import/view'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
@@ -10,7 +11,7 @@ import { t } from '#lib/translation/t'
 import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './people-from-table-or-text.ts'
 import { remarksOnOtherAddresses } from './remarks.ts'
 import { undecidedStatusWarning } from './rules.ts'
-import { findHeader, hasKnownHeader, isTable } from './rules-guess-columns.ts'
+import { findHeader, hasKnownHeader, isMarkedList, isTable } from './rules-guess-columns.ts'
 
 /** The people in a file. `warnings` are about the whole file. */
 type PeopleFile = { people: PeopleList; warnings: string[] }
@@ -42,7 +43,7 @@ async function readPeopleWorkbook(
 ): Promise<Result<PeopleList>> {
   const sheets = await readExcel(bytes)
   if (!sheets.ok) return sheets
-  const addressRowCountOf = ({ rows }: Sheet) => rows.filter(({ cells }) => cells.some(looksLikeEmail)).length
+  const addressRowCountOf = ({ rows }: Sheet) => rows.filter(({ cells }) => cells.some(isOneAddress)).length
   const chosen = maxBy(sheets.value, addressRowCountOf)
   for (const other of sheets.value.filter((sheet) => sheet !== chosen && addressRowCountOf(sheet) > 0))
     warnings.push(
@@ -76,8 +77,15 @@ async function readPeopleText(bytes: Buffer, options: ListOptions, warnings: str
   const rows = await readCsv(text)
   if (!rows.ok) return rows
   const header = findHeader(rows.value)
-  const read = isTable(rows.value, header)
-    ? await peopleFromTable(rows.value, options, warnings)
-    : await peopleFromText(text, options, header && hasKnownHeader(header) ? header : undefined)
+  const read =
+    isTable(rows.value, header) && !isReadAsList(rows.value, header, options)
+      ? await peopleFromTable(rows.value, options, warnings, text.split('\n'))
+      : await peopleFromText(text, options, header && hasKnownHeader(header) ? header : undefined)
   return withOtherAddresses(read, rows.value)
+}
+
+/** A numbered list is no table, except for programs, whose options may name its columns. */
+function isReadAsList(rows: readonly Row[], header: Row | undefined, options: ListOptions): boolean {
+  const namesColumn = options.columns !== undefined || options.meanings?.some(({ column }) => column === 1)
+  return options.askAboutWords === true && !namesColumn && isMarkedList(rows, header)
 }

@@ -1,9 +1,11 @@
-import { headerSearchRows, looksLikeEmail, maxBy, type Row } from '#domains/import/rules-table-rows'
+import { isOneAddress, mayBeAddress } from '#domains/import/rules-addresses'
+import { headerSearchRows, maxBy, type Row } from '#domains/import/rules-table-rows'
 import type { Columns } from '#domains/import/view'
-import { isClearHeading, possibleHeadingIn } from './rules-headings.ts'
-import { labelOf } from './rules-pasted-lines.ts'
+import { mayBeHeading } from './rules-guessed-headings.ts'
+import { isListItem, labelOf, mailLabel, withoutListMark } from './rules-pasted-lines.ts'
 import { columnRulesOf, lettersOf, parseNormalizedWordList, personStatusOfCell } from './rules-status-keywords.ts'
-import { addressesIn } from './rules-words.ts'
+import { possibleHeadingIn } from './rules-table-lines.ts'
+import { addressesIn, isNameOf } from './rules-words.ts'
 
 // Not translated in this file: words to look for, in many languages.
 
@@ -36,11 +38,11 @@ const mentionsEmail = (header: string) =>
   !/@|\w\.\w/.test(header) && emailWords.some((word) => lettersOf(header).includes(word))
 
 const filledCellCountOf = ({ cells }: Row) => cells.filter(Boolean).length
-const hasAddress = ({ cells }: Row) => cells.some(looksLikeEmail)
+const hasAddress = ({ cells }: Row) => cells.some(isOneAddress)
 export const hasKnownHeader = ({ cells }: Row): boolean => cells.some(isKnownHeader)
 
 /** "Do not email:" mentions email too, but is about the people below it. */
-const isHeading = (row: Row) => !hasKnownHeader(row) && isClearHeading(possibleHeadingIn(row))
+const isHeading = (row: Row) => !hasKnownHeader(row) && mayBeHeading(possibleHeadingIn(row))
 
 /** Finds the header row, which may be below a title row; undefined if there is none. */
 export function findHeader(rows: readonly Row[]): Row | undefined {
@@ -70,29 +72,35 @@ export function isTable(rows: readonly Row[], header: Row | undefined): boolean 
     return isHeaderlessTable(rows) && rows.some((row) => !isToLine(row) && hasNameOrStatus(row))
   if (hasKnownHeader(header) || rows.some(hasNameOrStatus)) return true
 
-  const fitsHeader = (row: Row) => row.width >= header.width && row.cells.every((cell) => !cell || looksLikeEmail(cell))
+  const fitsHeader = (row: Row) => row.width >= header.width && row.cells.every((cell) => !cell || isOneAddress(cell))
   return !labelOf(header.cells[0] ?? '') && rows.some(fitsHeader)
+}
+
+/** Whether each person's line is numbered or has a bullet. */
+export function isMarkedList(rows: readonly Row[], header: Row | undefined): boolean {
+  return (header?.width ?? 1) === 1 && rows.filter(hasAddress).every(({ cells }) => isListItem(cells.join(' ')))
 }
 
 /** Whether a row has a cell without an address beside one with an address, and no label such as `To:`. */
 function hasNameOrStatus({ cells }: Row): boolean {
   const text = cells.join('\t')
-  if (!text.includes('@') || (labelOf(cells[0] ?? '') && addressesIn(text).length > 1)) return false
+  if (!mayBeAddress(text) || mailLabel.test(text)) return false
+  if (labelOf(cells[0] ?? '') && addressesIn(text).length > 1) return false
 
   const outsideBrackets = text.replace(/\([^()]*\)/g, (part) => part.replaceAll('\t', ' ')).split('\t')
   // A cell such as `invited by olga@example.org` is a remark, not a person.
-  return outsideBrackets.some((cell) => (cell && !cell.includes('@')) || /^\p{L}+ \p{Ll}+:? [^\s<(]+@/u.test(cell))
+  return outsideBrackets.some((cell) => (cell && !mayBeAddress(cell)) || /^\p{L}+ \p{Ll}+:? [^\s<(]+@/u.test(cell))
 }
 
 /** Whether rows without a header have the addresses in one column, and something else beside them. */
 function isHeaderlessTable(rows: readonly Row[]): boolean {
   const data = rows.filter(hasAddress)
-  const places = new Set(data.map(({ cells }) => cells.findIndex(looksLikeEmail)))
+  const places = new Set(data.map(({ cells }) => cells.findIndex(isOneAddress)))
   const cells = data.flatMap((row) => row.cells.filter(Boolean))
-  const addresses = cells.filter(looksLikeEmail)
+  const addresses = cells.filter(isOneAddress)
   if (addresses.length === 0 || addresses.some((cell) => cell.includes('<'))) return false
   // A few lines of `Name, address` among those of `Name - address` make no table.
-  const lines = rows.filter((row) => row.width === 1 && !hasAddress(row) && /\S@\S/.test(row.cells.join()))
+  const lines = rows.filter((row) => row.width === 1 && !hasAddress(row) && mayBeAddress(row.cells.join()))
   if (lines.length >= data.length && data.every((row) => filledCellCountOf(row) <= 2)) return false
   // Even one cell beside an address makes it a table, since that cell may say that the person opted out.
   const hasRemark = addresses.length === data.length && cells.length > addresses.length
@@ -109,7 +117,7 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
     )
   const exact = titled('email')
   const weight = (column: number) => (exact.includes(column) ? 100 : mentionsEmail(headers[column - 1] ?? '') ? 10 : 1)
-  const email = maxBy(all, (column) => count(column, (cell) => /[^\s/]@\S/.test(cell)) * weight(column)) ?? 0
+  const email = maxBy(all, (column) => count(column, mayBeAddress) * weight(column)) ?? 0
   const namesStatus = (column: number) => count(column, (cell) => personStatusOfCell(cell, true) !== undefined) > 0
   const likelyStatus =
     titled('status').find((column) => namesStatus(column) || columnRulesOf(headers[column - 1] ?? '', true).yes) ??
@@ -118,7 +126,8 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
   const { neutral } = columnRulesOf(headers[likelyStatus - 1] ?? '', true)
   const status = count(likelyStatus, (cell) => !neutral?.test(cell)) > 0 ? likelyStatus : 0
   const [[name = 0], [first = 0], [last = 0]] = [titled('name'), titled('firstName'), titled('lastName')]
-  const mostly = (column: number, pattern: RegExp) => count(column, (cell) => pattern.test(cell)) > rows.length / 2
+  const mostly = (column: number, pattern: RegExp) =>
+    count(column, (cell) => pattern.test(withoutListMark(cell))) > rows.length / 2
   if (name && (first ? last || mostly(name, / /) : !last)) return { email, name, lastName: 0, status }
   // "Name" and "Nombre" are ambiguous. Beside "Vorname" the column is the last name; beside "Apellido", the first name.
   if (first || name) return { email, name: first || name, lastName: last || name, status }
@@ -133,5 +142,17 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
     (column) =>
       mostly(column, /^\p{Lu}[\p{L}\p{M} .,'’-]*$|^[\p{Lo}\p{M} ]+$/u) && varies(column) && !namesStatus(column),
   )
+  if (!one && !headers.some(Boolean))
+    return { email, name: columnOfLowercaseNames(rows, all, email), lastName: 0, status }
+
   return { email, name: one, lastName: next === one + 1 && !mostly(one, / /) ? next : 0, status }
+}
+
+/** The column in which most cells are words of their row's address; 0 if there is none. */
+function columnOfLowercaseNames(rows: readonly Row[], columns: readonly number[], email: number): number {
+  const hasName = (column: number) => (row: Row) => {
+    const cell = row.cells[column - 1] ?? ''
+    return /^[\p{L} '’-]+$/u.test(cell) && isNameOf(row.cells[email - 1] ?? '', cell)
+  }
+  return columns.find((column) => rows.filter(hasName(column)).length > rows.length / 2) ?? 0
 }

@@ -1,5 +1,7 @@
+import { mayBeAddress } from '#domains/import/rules-addresses'
 import { maySayNo, statusInWords } from './rules-status-in-words.ts'
-import { addressesIn, isWrittenLikeName, mayBeAddress } from './rules-words.ts'
+import { columnRulesOf } from './rules-status-keywords.ts'
+import { addressesIn, isWrittenLikeName } from './rules-words.ts'
 
 /** A line of a pasted list. If it was wrapped, `text` has the line breaks, and `line` is the first number. */
 export type PastedLine = { line: number; text: string }
@@ -18,8 +20,14 @@ export function labelOf(text: string): string {
   return /\p{L}/u.test(label) ? label : ''
 }
 
+/** `Status: active` says no more than `active`. */
+export function withoutStatusLabel(text: string): string {
+  const label = labelOf(text)
+  return label && columnRulesOf(label, false).isStatus ? text.slice(label.length) : text
+}
+
 /** The lines that aren't blank. Those that belong together, such as a wrapped To line, are joined. */
-export function joinWrappedLines(lines: readonly string[]): PastedLine[] {
+export function joinWrappedLines(lines: readonly string[], askAboutWords = false): PastedLine[] {
   const joined: PastedLine[] = []
   let hasLabel = false
   for (const [at, text] of lines.entries()) {
@@ -27,7 +35,7 @@ export function joinWrappedLines(lines: readonly string[]): PastedLine[] {
 
     const open = joined.at(-1)
     const above = lines[at - 1] ?? ''
-    if (open && above.trim() && (isWrapped(above, text, hasLabel) || isAboutPersonAbove(above, text)))
+    if (open && above.trim() && (isWrapped(above, text, hasLabel) || isAboutPersonAbove(above, text, askAboutWords)))
       open.text += `\n${text}`
     else {
       joined.push({ line: at + 1, text })
@@ -54,12 +62,14 @@ function isWrapped(above: string, text: string, hasLabel: boolean): boolean {
   return isInList && isWrittenLikeName(end) && /^[^<@]*</.test(text)
 }
 
-/** Words in brackets, indented, or with a no after their label, such as `Status: unsubscribed`, are about the person above. */
-function isAboutPersonAbove(above: string, text: string): boolean {
-  const isBelowPerson = mayBeAddress(above) && !text.includes('@') && !text.trimEnd().endsWith(':')
+/** Right below a person, words that are indented, in brackets, or follow a label such as `Status:` are about them. */
+export function isAboutPersonAbove(above: string, text: string, askAboutWords: boolean): boolean {
+  const isBelowPerson = mayBeAddress(above) && !mayBeAddress(text) && !text.trimEnd().endsWith(':')
   if (!isBelowPerson) return false
+  if (text.startsWith('(') || text.search(/\S/) > above.search(/\S/)) return true
 
+  // A program has always got the person above `Status: maybe`. `RSVP: declined` is a status, but `Going: Gus` is none.
   const label = labelOf(text)
-  const isLabeledNo = label !== '' && maySayNo(text.slice(label.length))
-  return isLabeledNo || text.startsWith('(') || text.search(/\S/) > above.search(/\S/)
+  const { isStatus = false, no } = columnRulesOf(label, false)
+  return label && maySayNo(text.slice(label.length)) ? isStatus || no === 'no' : isStatus && askAboutWords
 }

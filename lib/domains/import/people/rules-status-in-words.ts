@@ -1,4 +1,10 @@
-import { findOptOutWords, findRefusalWords, personStatusOfCell, type Status } from './rules-status-keywords.ts'
+import {
+  findOptOutWords,
+  findRefusalWords,
+  personStatusOfCell,
+  type Status,
+  yesOrNoIn,
+} from './rules-status-keywords.ts'
 import { partsOf } from './rules-words.ts'
 
 /** The status that free words give, and the part that shows it. It is `unknown` if they may mean no. */
@@ -22,3 +28,8 @@ export function maySayNo(text: string): boolean {
   const [status] = statusInWords(text) ?? []
   return status === 'unsubscribed' || status === 'no' || status === 'unknown'
 }
+
+/** A bare “no” may answer any question. A 0 is more often a count, such as of plus-ones. */
+export const isBareNo = (text: string): boolean => text !== '0' && yesOrNoIn(text) === false
+
+export const isOrMaySayNo = (text: string): boolean => isBareNo(text) || maySayNo(text)

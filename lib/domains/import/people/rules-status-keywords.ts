@@ -136,6 +136,8 @@ export type ColumnRules = {
   yesWords?: RegExp
   /** Matches the values that are no status under this header: numbers under a count, or codes under a state. */
   neutral?: RegExp | undefined
+  /** Also asks about a no within a note, and about the empty cells of a checkbox. */
+  askAboutWords?: boolean
   /** Finds a status within a cell of free words, and the part that shows it. */
   statusIn?: (cell: string) => [Status, string] | undefined
 }

@@ -2,6 +2,7 @@ import { anyDate, anyOther, maxStatusValueLength, type StatusDecision, type Stat
 import {
   type ColumnRules,
   findOptOutWords,
+  findRefusalWords,
   personStatusOfCell,
   type Status,
   yesOrNoIn,
@@ -23,7 +24,8 @@ const dateForms = [
 const isDate = (cell: string) => cell.length <= 60 && dateForms.some((form) => form.test(cell))
 
 /** Whether a cell is ordinary text, rather than an address, JSON, a number or a code. */
-const isPlainWords = (cell: string) => !/@|:\/\/|^[[{]/.test(cell) && !(/\d/.test(cell) && /^\P{L}*$|^\w*$/u.test(cell))
+export const isPlainWords = (cell: string) =>
+  !/@|:\/\/|^[[{]/.test(cell) && !(/\d/.test(cell) && /^\P{L}*$|^\w*$/u.test(cell))
 
 export function normalizeCellValue(cell: string): string {
   return isBlank(cell) ? '' : cell.slice(0, maxStatusValueLength).toWellFormed().toLowerCase()
@@ -83,7 +85,7 @@ function guessStatus(
     if (status && isNegativeStatus(status)) return [status, part.trim()]
   }
   if (!isStatus) {
-    const doubt = columnRules.asks !== 'if-answers' && isPlainWords(value) && findOptOutWords(value, forGuests)
+    const doubt = isPlainWords(value) && findNoInNote(value, columnRules, forGuests)
     return doubt ? ['unknown', doubt] : null
   }
   if (columnRules.yesWords?.test(value)) return ['yes', value]
@@ -96,6 +98,24 @@ function guessStatus(
   return status && !columnRules.inverts ? [status, value] : null
 }
 
+function findNoInNote(note: string, { asks, askAboutWords }: ColumnRules, forGuests: boolean): string | undefined {
+  if (askAboutWords) return findOptOutWords(note, forGuests) ?? findRefusalWords(note)
+
+  return asks === 'if-answers' ? undefined : findOptOutWords(note, forGuests)
+}
+
+/** A form writes a checked box as a yes, a mark or the box's label. An empty cell beside those is no yes. */
+function withEmptyCheckbox(rules: ColumnRules, values: Map<string, Tally>): ColumnRules {
+  if (!rules.askAboutWords || rules.inverts || rules.date) return rules
+
+  const filled = [...values.values()].filter(({ value }) => value)
+  const isAnswer = ({ value }: Tally) => yesOrNoIn(value.split(/[,!]/)[0] ?? '') !== undefined
+  const isOnlyMark = ({ value, count }: Tally) =>
+    filled.length === 1 && (count > 1 || value.length <= 2) && !personStatusOfCell(value, true)
+  const isChecked = filled.some(({ value }) => yesOrNoIn(value) !== false)
+  return isChecked && filled.every((one) => isAnswer(one) || isOnlyMark(one)) ? { ...rules, empty: 'unknown' } : rules
+}
+
 /** A column's values as the preview lists them, and the status for each normalized value. */
 export type ColumnStatuses = { values: StatusValue[]; statuses: Map<string, Status> }
 
@@ -105,11 +125,12 @@ export type ColumnStatuses = { values: StatusValue[]; statuses: Map<string, Stat
  */
 export function readColumnStatuses(
   cells: readonly string[],
-  columnRules: ColumnRules,
+  rulesOfHeader: ColumnRules,
   decisions: readonly StatusDecision[],
   forGuests: boolean,
 ): ColumnStatuses | null {
   const tallies = countValues(cells)
+  const columnRules = withEmptyCheckbox(rulesOfHeader, tallies)
   const filled = cells.filter((cell) => !isBlank(cell))
   const neutral = filled.filter((cell) => columnRules.neutral?.test(cell))
   const isAllNeutral = neutral.length === filled.length

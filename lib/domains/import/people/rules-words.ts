@@ -1,3 +1,4 @@
+import { mayBeAddress } from '#domains/import/rules-addresses'
 import { lettersOf } from './rules-status-keywords.ts'
 
 // The parts, names and addresses in the free text of a pasted list.
@@ -7,9 +8,6 @@ export const word = /<[^<>]*>|[^\s<>()[\],;:|"*–—→（）：]+/g
 
 /** Matches what stands between the parts of a text, as in `Ana (Acme) - paid`. */
 export const partSeparator = /([()[\],;:|\t–—]|\s-\s)/
-
-/** A link such as `example.org/@ana` has an @ too. */
-export const mayBeAddress = (text: string): boolean => /[^\s/]@\S/.test(text)
 
 export const addressesIn = (text: string): string[] => (text.match(word) ?? []).filter(mayBeAddress)
 
@@ -55,3 +53,7 @@ export function trimPunctuation(text: string): string {
 
 export const joinWords = (texts: readonly string[]): string =>
   [...new Set(texts.map(trimPunctuation))].filter(Boolean).join(', ')
+
+/** A table's rules would take 555-010-0100 for a date, which may be that of an opt-out. */
+export const isPhoneNumber = (text: string): boolean =>
+  /^[\d ()+,./:-]{7,}$/.test(text) && !/^\d+([-/.])\d\d?\1\d+$/.test(text)

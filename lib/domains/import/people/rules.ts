@@ -83,8 +83,9 @@ export function undecidedStatusWarning(
 ): string | null {
   const count = countPeopleWithUnmappedStatus(entries)
   if (count === 0) return null
-  const places = columns.flatMap(({ column, header, values }) => {
-    const open = values.filter(({ means }) => !means).map(({ value }) => (value ? `“${value}”` : t('an empty cell')))
+  const places = columns.flatMap(({ column, header, values, needsAnswerForEach }) => {
+    const quote = (value: string) => (needsAnswerForEach ? value : `“${value}”`)
+    const open = values.filter(({ means }) => !means).map(({ value }) => (value ? quote(value) : t('an empty cell')))
     const place = t('{values} in column {column}', { values: joinWithAnd(open), column })
     return open.length > 0 ? `${place}${header && ` (${header})`}` : []
   })

@@ -1,29 +1,31 @@
 import { setImmediate as pause } from 'node:timers/promises'
+import { mayBeAddress } from '#domains/import/rules-addresses'
 import type { ImportOptions } from '#domains/import/schema'
-import { maxStatusValueLength, type StatusColumn } from '#domains/import/view'
+import { anyOther, type StatusColumn, type StatusDecision } from '#domains/import/view'
 import { t } from '#lib/translation/t'
 import { type ListedPerson, shorten } from './person-entries.ts'
-import type { Remark } from './remarks.ts'
-import { mailLabel, type PastedLine } from './rules-pasted-lines.ts'
-import { maySayNo, statusInWords } from './rules-status-in-words.ts'
-import { type ColumnRules, columnRulesOf, yesOrNoIn } from './rules-status-keywords.ts'
+import { type Remark, remarksOnWords } from './remarks.ts'
+import { type PastedLine, withoutStatusLabel } from './rules-pasted-lines.ts'
+import { isBareNo, maySayNo, statusInWords } from './rules-status-in-words.ts'
+import type { ColumnRules } from './rules-status-keywords.ts'
 import { isHigherPriorityStatus, normalizeCellValue, readColumnStatuses } from './rules-statuses.ts'
-import { trimPunctuation } from './rules-words.ts'
+import { isPhoneNumber } from './rules-words.ts'
+import type { WordsAbove } from './rules-words-above.ts'
 
 /** A person with the free words about them: those beside the address, and the heading and label above it. */
-export type PersonWithWords = ListedPerson & {
-  words?: string
-  statusCountsForPrograms?: boolean
-  heading?: string | undefined
-  label?: string
-}
+export type PersonWithWords = ListedPerson & WordsAbove & { statusCountsForPrograms?: boolean; label?: string }
 
 type Options = Pick<ImportOptions, 'meanings' | 'eventId' | 'askAboutWords'>
 type ReadWords = { people: ListedPerson[]; statusColumns: StatusColumn[]; remarks: Remark[] }
+type StatusIn = NonNullable<ColumnRules['statusIn']>
+type WordsColumn = Pick<StatusColumn, 'header' | 'needsAnswerForEach'> & { cells: string[]; rules: ColumnRules }
+
+/** The number of the column of headings, after a table of `width` columns. */
+export const headingColumnOf = (width: number): number => width + 2
 
 /**
- * Reads the words beside each address, and the heading above it, as two more columns after the first `width`. Words
- * that those columns don't show go into remarks.
+ * Reads the words beside each address, the heading above it, and an unclear line near it, as three more columns after
+ * the first `width`. Words that those columns don't show go into remarks.
  */
 export async function readWordsAsColumns(
   listed: readonly PersonWithWords[],
@@ -33,76 +35,84 @@ export async function readWordsAsColumns(
 ): Promise<ReadWords> {
   const forGuests = Boolean(options.eventId)
   const people = listed.map((person) => ({ ...person }))
-  const withAddress = people.filter(({ address }) => address.includes('@'))
-  const columns = [
-    {
-      header: t('Words beside the address'),
-      cells: withAddress.map(({ words = '' }) => (isPhoneNumber(words) ? '' : words)),
-    },
-    { header: t('Heading'), cells: withAddress.map(headingOrLabelOf) },
-  ]
-  const forPrograms = new Set(listed.filter((one) => one.statusCountsForPrograms).map(({ words }) => words))
+  const withAddress = people.filter(({ address }) => mayBeAddress(address))
+  const columns = [besideColumn(withAddress, options), headingColumn(withAddress, options), unclearColumn(withAddress)]
 
   const statusColumns: StatusColumn[] = []
-  for (const [at, { header, cells }] of columns.entries()) {
+  for (const [at, { cells, rules, ...about }] of columns.entries()) {
     await pause()
     const column = width + at + 1
-    const decisions = options.meanings?.filter((one) => one.column === column) ?? []
-    const rules = rulesOfWords(options, at === 0 ? forPrograms : new Set())
-    const read = cells.some(Boolean) && readColumnStatuses(cells, rules, decisions, forGuests)
+    const counts = (one: StatusDecision) => one.column === column && !(about.needsAnswerForEach && !one.value)
+    const read =
+      cells.some(Boolean) && readColumnStatuses(cells, rules, options.meanings?.filter(counts) ?? [], forGuests)
     if (!read) continue
 
-    statusColumns.push({ column, header, values: read.values })
+    statusColumns.push({ column, ...about, values: read.values })
     for (const [row, person] of withAddress.entries()) {
       const cell = cells[row] ?? ''
       const status = read.statuses.get(normalizeCellValue(cell)) ?? 'unknown'
       if (!isHigherPriorityStatus(status, person.status)) continue
 
       const isFinal = status === 'no' || status === 'unknown'
-      Object.assign(person, { status, isFinal, note: noteOn(cell, forGuests) })
+      Object.assign(person, { status, isFinal, note: about.needsAnswerForEach ? cell : noteOn(cell, rules) })
     }
   }
 
-  const beside = listed.flatMap(({ line, address, words = '', label = '' }) => [
-    { line, text: label },
-    { line, text: words, beside: shorten(address, 100) },
-  ])
-  const above = headings
-    .filter(({ text }) => !mailLabel.test(text))
-    .map(({ line, text }) => ({ line, text: trimPunctuation(text) }))
-  return { people, statusColumns, remarks: remarksOn([...above, ...beside], statusColumns, options) }
+  return { people, statusColumns, remarks: remarksOnWords(listed, headings, statusColumns, options.askAboutWords) }
 }
 
-/** A table's rules would take 555-010-0100 for a date, which may be that of an opt-out. */
-const isPhoneNumber = (text: string) => /^[\d ()+,./:-]{7,}$/.test(text) && !/^\d+([-/.])\d\d?\1\d+$/.test(text)
+/** Without `askAboutWords`, unknown words make no one wait: only a no counts, and a status in certain places. */
+function besideColumn(people: readonly PersonWithWords[], { eventId, askAboutWords }: Options): WordsColumn {
+  const forPrograms = new Set(people.filter((one) => one.statusCountsForPrograms).map(({ words }) => words))
+  const statusIn = (text: string) =>
+    statusOfWords(
+      askAboutWords ? withoutStatusLabel(text).trim() : text,
+      askAboutWords || forPrograms.has(text),
+      Boolean(eventId),
+    )
+
+  return {
+    header: t('Words beside the address'),
+    cells: people.map(({ words = '' }) => (isPhoneNumber(words) ? '' : words)),
+    rules: { asks: askAboutWords ? 'always' : 'never', statusIn },
+  }
+}
+
+function headingColumn(people: readonly PersonWithWords[], { eventId, askAboutWords = false }: Options): WordsColumn {
+  const unsure = new Set(people.filter((one) => one.isUnsure).map(({ heading }) => heading))
+  const statusIn: StatusIn = (text) =>
+    unsure.has(text) ? ['unknown', text] : statusOfWords(text, askAboutWords, Boolean(eventId))
+
+  // A heading above everyone is a title, which sets no one apart.
+  const sure = people.filter((one) => !one.isUnsure && !one.unclearLine)
+  const asks = askAboutWords && new Set(sure.map(headingOrLabelOf)).size > 1 ? 'always' : 'never'
+  return { header: t('Heading'), cells: people.map(headingOrLabelOf), rules: { asks, statusIn } }
+}
+
+/** These people may well have said no, so an answer for the whole column doesn't import them. */
+function unclearColumn(people: readonly PersonWithWords[]): WordsColumn {
+  const cells = people.map(({ unclearLine }) => {
+    if (!unclearLine) return ''
+
+    const text = shorten(unclearLine.text)
+    return unclearLine.side === 'above' ? t('Above “{text}”', { text }) : t('Below “{text}”', { text })
+  })
+  const statusIn: StatusIn = () => ['unknown', anyOther]
+  return { header: t('Unclear lines'), needsAnswerForEach: true, cells, rules: { asks: 'always', statusIn } }
+}
 
 /** A label that isn't a status, such as a team's name, doesn't undo a heading that says no. */
 function headingOrLabelOf({ heading = '', label = '' }: PersonWithWords): string {
   return !label || (maySayNo(heading) && !statusInWords(label)) ? heading : label
 }
 
-/** Without `askAboutWords`, unknown words make no one wait: only a no counts, and the words in `forPrograms`. */
-function rulesOfWords({ eventId, askAboutWords }: Options, forPrograms: ReadonlySet<string | undefined>): ColumnRules {
-  const forGuests = Boolean(eventId)
-  const statusIn = (text: string): ReturnType<typeof statusInWords> => {
-    // A bare “no” may answer any question, so it waits. A 0 is more often a count, such as of plus-ones.
-    if (text !== '0' && yesOrNoIn(text) === false) return ['unknown', text]
+function statusOfWords(text: string, anyStatusCounts: boolean, forGuests: boolean): ReturnType<StatusIn> {
+  if (isBareNo(text)) return ['unknown', text]
 
-    return askAboutWords || forPrograms.has(text) || maySayNo(text) ? statusInWords(text, forGuests) : undefined
-  }
-  return { ...(askAboutWords ? columnRulesOf('', forGuests) : { asks: 'never' }), statusIn }
+  return anyStatusCounts || maySayNo(text) ? statusInWords(text, forGuests) : undefined
 }
 
-function noteOn(cell: string, forGuests: boolean): string {
-  const [status, part = cell] = statusInWords(cell, forGuests) ?? []
+function noteOn(cell: string, { statusIn }: ColumnRules): string {
+  const [status, part = cell] = statusIn?.(cell) ?? []
   return t('Marked “{mark}”', { mark: shorten(status === 'unknown' ? cell : part) })
-}
-
-function remarksOn(all: readonly Remark[], columns: readonly StatusColumn[], { askAboutWords }: Options): Remark[] {
-  // A program's user sees no form with the values, so words that change nothing get a remark even if they are listed.
-  const listed = columns.flatMap(({ values }) => values).filter(({ means }) => askAboutWords || means !== 'yes')
-  const shown = new Set(listed.map(({ value }) => normalizeCellValue(value)))
-  return all
-    .filter(({ text }) => text && !shown.has(text.slice(0, maxStatusValueLength).toLowerCase()))
-    .map((remark) => ({ ...remark, text: shorten(remark.text, 300) }))
 }
