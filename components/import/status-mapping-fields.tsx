@@ -32,6 +32,10 @@ const valueLabels = perLanguage(
 
 const hasUnknown = ({ values }: StatusColumn) => values.some(({ known }) => !known)
 
+/** Among unclear lines, the empty value stands for everyone else. */
+const valuesToShow = ({ values, needsAnswerForEach }: StatusColumn) =>
+  needsAnswerForEach ? values.filter(({ value }) => value) : values
+
 type Props = {
   columns: StatusColumn[]
   decisions: StatusDecision[] | undefined
@@ -89,7 +93,7 @@ export function StatusMappingFields({ columns, decisions = [], forGuests, onChan
               <bdi>{one.header || t('Column {column}', { column: one.column })}</bdi>
             </legend>
             <div className="grid items-end gap-3 sm:grid-cols-2 md:grid-cols-3">
-              {one.values.map((value, at) => (
+              {valuesToShow(one).map((value, at) => (
                 <Select
                   key={value.value}
                   name={`meaning-${one.column}-${at}`}

@@ -27,6 +27,10 @@ export const addSomeone = userStep(
     const pasted = await importFile(world.organizer, { name: '', bytes: Buffer.from(list) }, { ...texts, ...choices })
     if (valued(pasted).counts.excluded !== 2) throw new Breach('No one who opted out is imported from a list', list)
 
+    const withGap = Buffer.from('Email\nabove@example.org\nno email\nbelow@example.org')
+    const preview = await importFile(world.organizer, { name: '', bytes: withGap }, { dryRun: true })
+    if (valued(preview).counts.new !== 2) throw new Breach('A line without an address drops no one', String(withGap))
+
     return add(`added-${world.time}@example.org`)
   },
 )

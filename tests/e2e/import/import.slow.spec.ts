@@ -49,17 +49,24 @@ test('an organizer pastes a list with headings and remarks, and decides who is i
   const [ana, bo, cy] = [freshAddress('ana'), freshAddress('bo'), freshAddress('cy')]
   await signInAs(page, 'organizer')
   await page.goto(paths.organizeImport())
-  const list = `Ana - ${ana} - 555 0100\n\nAlumni:\nBo - ${bo}\n\nUnsubscribed:\nCy - ${cy}`
+  const di = freshAddress('di')
+  const list = `Ana - ${ana} - 555 0100\n\nAlumni:\nBo - ${bo}\n\nUnsubscribed:\nCy - ${cy}\n\nNew in May\nDi - ${di}`
   await page.getByLabel('Or paste email addresses').fill(list)
   await page.getByRole('button', { name: 'Preview' }).click()
-  await expect(page.getByRole('list', { name: 'Worth a look' })).toContainText('“555 0100”')
+  await expect(page.getByRole('listitem').filter({ hasText: ana })).toContainText('555 0100')
+  await expect(page.getByText('We ignored')).toHaveCount(0)
   await expect(page.getByRole('button', { name: 'Import 1 person' })).toBeVisible()
 
   await page.getByLabel('“Alumni” 1 person').selectOption('Import')
+  const unclear = page.getByRole('group', { name: 'Unclear lines' })
+  await expect(unclear.getByRole('checkbox')).toHaveCount(0)
+  await expect(unclear.getByRole('combobox')).toHaveCount(1)
+  await expect(page.getByLabel('Import everyone with an unknown value')).toHaveCount(0)
+  await unclear.getByLabel('Below “New in May” 1 person').selectOption('Import')
   await page.getByLabel('Yes, they agreed').check()
   await page.getByLabel('Where is this list from?').fill('Our notes')
-  await page.getByRole('button', { name: 'Import 2 people' }).click()
-  await expect(page.getByText('Imported 2 people.')).toBeVisible()
+  await page.getByRole('button', { name: 'Import 3 people' }).click()
+  await expect(page.getByText('Imported 3 people.')).toBeVisible()
   await expect(page.getByRole('list', { name: 'New' })).toContainText(bo)
   await expect(page.getByRole('list', { name: 'New' })).not.toContainText(cy)
 })

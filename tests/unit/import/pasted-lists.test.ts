@@ -160,6 +160,14 @@ it.each([
   [`Ana, ${a}\n  asked to be removed\nBo, ${b}`, '? in', 'in in'],
   [`Ana, ${a}\n(unsubscribed)\nBo, ${b}`, 'out in', 'in in'],
   [`${a}\nStatus: maybe\n${b}`, 'unconfirmed in', 'in in'],
+  [`Ana - ${a}\n  vegan\n  unsubscribed\nBo - ${b}`, 'out in', 'in in'],
+  [`Ana, ${a}\n  vegan\n  unsubscribed\nBo, ${b}`, 'out in', 'in in'],
+  [`# Ana (${a})\nBo (${b}):`, 'in in', 'in in'],
+  [`# Club\n## People who unsubscribed\n${a}`, '?', '?'],
+  [`Our members, duplicates removed:\n${a}\nNotes:`, '?', 'in'],
+  [`- [x] Ana ${a}\n- [ ] Bo ${b}\n☐ Cy ${c}`, '? ? ?', 'in in in'],
+  [`#Unsubscribed\n${a}\n#Members\n${b}`, 'out ?', 'out in'],
+  [`Email: ${a}\nNewsletter: no\n\nEmail: ${b}`, '? in', 'in in'],
   [`Crew (ask ${c}):\n${a}`, 'in', 'in in'],
   [`1. Ana, ${a}, not coming this time\n2. Bo, ${b}`, '? in', '? in'],
   [`Email,Notes\n${a},please remove from list\n${b},vegan`, '? in', 'in in'],
@@ -168,14 +176,21 @@ it.each([
   [`Email,Stay in touch\n${a},Sign me up\n${b},\n${c},Sign me up`, '? ? ?', '? in ?'],
   [`Name,Email\nAna,${a},no\nBo,${b}`, '? in', '? in'],
   [`Email,Remarks\n${a},vegan\n${b},`, '? in', '? in'],
-])('asks in the form, and takes no one from a program, in %j', async (text, inForm, forProgram) => {
-  expect([await statuses(text, form), await statuses(text)]).toEqual([inForm, forProgram])
-})
+])(
+  'makes no one wait for a program who didn’t in release 0.14.0, but asks in the form, in %j',
+  async (text, inForm, forProgram) => {
+    expect([await statuses(text, form), await statuses(text)]).toEqual([inForm, forProgram])
+  },
+)
 
 it.each([
   `1. Ana Lima, ${a}\n2. Bo Berg, ${b}`,
   `Book club\n- Ana Lima, ${a}\n- Bo Berg, ${b}`,
   `# Book club\nMembers:\n1.\tAna Lima\t${a}\n2.\tBo Berg\t${b}`,
+  `1.Ana Lima, ${a}\n2.Bo Berg, ${b}`,
+  `a) Ana Lima, ${a}\nb) Bo Berg, ${b}`,
+  `[1] Ana Lima ${a}\n(2) Bo Berg ${b}`,
+  `#1 Ana Lima ${a}\n2 - Bo Berg ${b}`,
   `Guests: Ana Lima <${a}>, Bo Berg <${b}>`,
   `ana lima, ${a}\nbo berg, ${b}`,
 ])('keeps the names and asks nothing in %j', async (text) => {
@@ -195,6 +210,7 @@ it.each([
 ])('gives an address no other recipient’s name in %j', async (text, name) => {
   const { rows, said } = await paste(text, form)
 
+  expect((await paste(text)).rows).toEqual(rows)
   expect(rows[0]).toMatchObject({ email: c, name })
   expect(said).toEqual([expect.stringContaining('Ana Lima'), expect.stringContaining('Bo Young')])
 })
@@ -212,6 +228,32 @@ it('settles an unclear line only by an answer for its own group', async () => {
     'out in',
   )
   expect(await answered({ column: 4, value: 'Unsubscribed', means: 'no' })).toBe('in out')
+})
+
+it('applies the form’s answer about a paragraph to that paragraph alone', async () => {
+  const meanings: ImportOptions['meanings'] = [{ column: 4, value: 'Gus cancelled', means: 'no' }]
+
+  expect(await statuses(`${a}\n\nGus cancelled\n${b}\n\n${c}`, { ...form, meanings })).toBe('in out in')
+})
+
+it('doesn’t say that it ignores an unclear line, and accepts answers about one that has become a heading', async () => {
+  const table = `Name,Email\nAna,${a}\nUnsubscribed,\nBo,${b}`
+  const meanings: ImportOptions['meanings'] = [
+    { column: 4, value: 'Unsubscribed', means: 'no' },
+    { column: 5, value: 'Above “Unsubscribed”', means: 'yes' },
+  ]
+
+  expect((await paste(table, form)).said).toEqual([expect.stringContaining('We leave out 2 people until')])
+  expect(await statuses(table, { ...form, meanings })).toBe('in out')
+})
+
+it('reads a numbered list as a table if `meanings` name one of its cells', async () => {
+  const meanings: ImportOptions['meanings'] = [
+    { column: 3, means: 'yes' },
+    { column: 4, value: 'gone', means: 'no' },
+  ]
+
+  expect(await statuses(`1. Ana, ${a}\n2. Bo, ${b}, tea, gone`, { ...form, meanings })).toBe('in out')
 })
 
 it('keeps to `meanings` that were written for the headings of release 0.14.0', async () => {
@@ -241,6 +283,17 @@ it('gives the form each person’s other words and cells, and keeps a program’
     rows: [{ words: '555-010-0100' }],
     problems: [{ isBesideAddress: true }],
   })
+})
+
+it('shows the last of many long cells too, and doesn’t ask about a column that numbers the rows', async () => {
+  const answers = Array(7).fill('Meeting other people who lead teams, and hearing what they do')
+  const { rows } = await paste(
+    `Email,${'Topic,'.repeat(7)}Notes\n${a},"${answers.join('","')}",please take me off`,
+    form,
+  )
+
+  expect(rows[0]?.words).toMatch(/please take me off$/)
+  expect(await statuses(`1\tAna Lima\t${a}\n2\tBo Berg\t${b}`, form)).toBe('in in')
 })
 
 it('still reads a “maybe” after an address for a program', async () => {

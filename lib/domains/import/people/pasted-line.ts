@@ -20,7 +20,12 @@ export type PastedPerson = {
 
 /** Reads the people in a line, which may be wrapped. */
 export function parsePastedLine(line: string): PastedPerson[] {
-  const text = withoutListMark(line.replace(/mailto:/gi, '').replace(/[“”]/g, '"'))
+  const text = withoutListMark(
+    line
+      .replace(/mailto:/gi, '')
+      .replace(/[“”]/g, '"')
+      .replaceAll('[ ]', '☐'),
+  )
   const pieces = piecesOf(text)
   const isAlone = pieces.length === 1
   const hasOneAddress = text.indexOf('@') === text.lastIndexOf('@')

@@ -24,7 +24,7 @@ type NameAndWords = { name: string; words: string }
 const fieldLabel = /^\s*name ?:|\be-?mail(?: address)? ?:[\s<]*$/gi
 
 /** Matches a phone number or date, and a mark at the start, such as ❌ or `[x]`. */
-const numberOrMark = /\+?\(?\d[\d ()./:,-]{5,30}\d|^\s*(?:\[x\]|~~|\p{Extended_Pictographic}+)/giu
+const numberOrMark = /\+?\(?\d[\d ()./:,-]{5,30}\d|^\s*(?:\[x\]|☐|~~|\p{Extended_Pictographic}+)/giu
 
 const maxNameLength = 60
 

@@ -6,7 +6,7 @@ import { anyDate, type Columns, columnKinds, maxRows, type StatusColumn } from '
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { parsePastedLine } from './pasted-line.ts'
-import { personEntriesOf, shorten } from './person-entries.ts'
+import { maxWordsLength, personEntriesOf, shorten } from './person-entries.ts'
 import type { Remark } from './remarks.ts'
 import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-guess-columns.ts'
@@ -20,7 +20,7 @@ import {
   normalizeCellValue,
   readColumnStatuses,
 } from './rules-statuses.ts'
-import { hasAddressInCell, listLineOf, rowsAboutPersonAbove } from './rules-table-lines.ts'
+import { hasAddressInCell, listLineOf, personAboveByLine } from './rules-table-lines.ts'
 import { isPhoneNumber, joinWords } from './rules-words.ts'
 import { readHeadings } from './rules-words-above.ts'
 import { readSignUpTimes } from './sign-up-times.ts'
@@ -70,21 +70,17 @@ export async function peopleFromTable(
   const missing = Math.max(...Object.values(columns))
   if (missing > width) return noSuchColumn(missing, width)
 
-  const wordsBelow = rowsAboutPersonAbove(below, textLines)
-  const lines = all.map((row) => {
-    // In a first column of statuses, a row's only cell is someone's status.
-    const mayBeHeading = row !== header && columns.status !== 1 && !wordsBelow.has(row.line)
-    return listLineOf(row, { hasHeader: header !== undefined, mayBeHeading })
-  })
+  const personAbove = personAboveByLine(below, textLines)
+  const lines = all.map((row) => listLineOf(row, { header, statusColumn: columns.status, personAbove }))
   const { byLine, headings } = readHeadings(lines, headingMeaningsOf(options, width), options.askAboutWords)
-  // Programs have always got the person above such a row.
-  if (!options.askAboutWords) wordsBelow.clear()
+  // For programs, such a row stays one without an address, and the person above is imported as before.
+  const isPersonsOwn = ({ line }: Row) => options.askAboutWords === true && personAbove.has(line)
+  const rowsBelow = Map.groupBy(below.filter(isPersonsOwn), ({ line }) => personAbove.get(line))
 
   // Drop repeated header rows, which concatenated files have.
   const emailTitle = titles[columns.email - 1]
   const rows = below.filter(
-    ({ line, cells }) =>
-      byLine.has(line) && !wordsBelow.has(line) && (!emailTitle || cells[columns.email - 1] !== emailTitle),
+    (row) => byLine.has(row.line) && !isPersonsOwn(row) && (!emailTitle || row.cells[columns.email - 1] !== emailTitle),
   )
   const unread = [columns.email, columns.name, columns.lastName, columns.status === 0 ? guessed.status : 0]
   const read = await readStatusColumns(
@@ -101,7 +97,7 @@ export async function peopleFromTable(
   const written = withStatus.values().flatMap(({ line, cells, status, note }): PersonWithWords[] => {
     const otherCells = options.askAboutWords ? otherCellsOf(cells, columns) : ''
     const ofRow = { line, status, note, waitsSince: times.get(line), otherCells, ...byLine.get(line) }
-    return peopleInRow(cells, columns, wordsBelow.get(line + 1)).map((person) => ({ ...person, ...ofRow }))
+    return peopleInRow(cells, columns, rowsBelow.get(line)).map((person) => ({ ...person, ...ofRow }))
   })
   const listed = await readListedPeople(written, headings, width, options)
   if (!listed.ok) return listed
@@ -110,11 +106,9 @@ export async function peopleFromTable(
     ...read.value.map(({ statuses: _statuses, ...column }) => column),
     ...listed.value.statusColumns,
   ]
-  // What release 0.14.0 took for a heading may be none now, so an answer for that column is never refused.
-  const stray = options.meanings?.find(
-    ({ column }) =>
-      column > width && column !== headingColumnOf(width) && !statusColumns.some((one) => one.column === column),
-  )
+  // The columns of headings and of unclear lines come and go with the answers, so those are never refused.
+  const known = [...statusColumns.map(({ column }) => column), headingColumnOf(width), headingColumnOf(width) + 1]
+  const stray = options.meanings?.find(({ column }) => column > width && !known.includes(column))
   if (stray) return noSuchColumn(stray.column, width)
 
   const headers = titles.map((title, at) => shorten(header ? title : (sample[0]?.cells[at] ?? '')))
@@ -130,11 +124,11 @@ const headingMeaningsOf = ({ meanings = [] }: ListOptions, width: number) =>
 type PersonInRow = Pick<PersonWithWords, 'name' | 'address' | 'words' | 'label'>
 
 /** A row has several people if its cell for the address has. */
-function peopleInRow(cells: readonly string[], columns: Columns, wordsBelow = ''): PersonInRow[] {
+function peopleInRow(cells: readonly string[], columns: Columns, rowsBelow: readonly Row[] = []): PersonInRow[] {
   const [address = '', nameCell = '', last = ''] = columnKinds.map((kind) => cells[columns[kind] - 1])
   const first = nameInCell(withoutListMark(nameCell))
   const name = first.endsWith(` ${last}`) ? first : `${first} ${last}`.trim()
-  const words = [maySayNo(name) ? name : '', wordsBelow]
+  const words = [maySayNo(name) ? name : '', ...rowsBelow.flatMap((row) => row.cells)]
 
   const isPlain = !/[<:;,]/.test(address) && address.split('@').length <= 2
   const found = isPlain ? [] : parsePastedLine(address)
@@ -148,12 +142,13 @@ function peopleInRow(cells: readonly string[], columns: Columns, wordsBelow = ''
   }))
 }
 
-/** The cells that aren't imported. Words come first, since the preview has room for only a few. */
+/** The cells that aren't imported. Words come before numbers and codes, and are cut so that all of them fit. */
 function otherCellsOf(cells: readonly string[], { email, name, lastName }: Columns): string {
-  const others = cells
-    .filter((cell, at) => cell && ![email, name, lastName].includes(at + 1))
-    .map((cell) => shorten(cell))
-  return [...others.filter(isPlainWords), ...others.filter((cell) => !isPlainWords(cell))].slice(0, 20).join(', ')
+  const others = cells.filter((cell, at) => cell && ![email, name, lastName].includes(at + 1))
+  const { words = [], codes = [] } = Object.groupBy(others, (cell) => (isPlainWords(cell) ? 'words' : 'codes'))
+  const length = Math.min(60, Math.max(20, Math.floor(maxWordsLength / words.length) - 2))
+
+  return [...words, ...codes.slice(0, 3)].map((cell) => shorten(cell, length)).join(', ')
 }
 
 /** The name in a cell that may be `Name <address>`. A cell with several people has no one name. */
@@ -206,7 +201,8 @@ async function readStatusColumns(
 /** Without a header, words in a column are words beside the address, unless they may be the names. */
 function rulesWithoutHeader(usual: ColumnRules, cells: readonly string[], hasNames: boolean): ColumnRules {
   const filled = cells.filter(Boolean)
-  if (filled.every(isPhoneNumber)) return { asks: 'never' }
+  const numbersRows = cells.every((cell, at) => cell === String(at + 1))
+  if (numbersRows || filled.every(isPhoneNumber)) return { asks: 'never' }
 
   const hasWords = filled.some((cell) => /\p{L}/u.test(cell) && isPlainWords(cell))
   const mayBeNames = !hasNames && filled.length === cells.length
@@ -233,9 +229,9 @@ export async function peopleFromText(text: string, options: ListOptions, header?
   const start = header?.line ?? 0
   const isSkipped = (line: string, at: number) => at + 1 === start || (at < start && mayBeAddress(line))
   const kept = text.split('\n').map((line, at) => (isSkipped(line, at) ? '' : line))
-  const lines = joinWrappedLines(kept, options.askAboutWords).map(({ line, text }) => {
+  const lines = joinWrappedLines(kept, options.askAboutWords).map(({ line, text, isAboutAbove }) => {
     const lastLine = line + text.split('\n').length - 1
-    return { line, text, lastLine, hasAddress: mayBeAddress(text), isCell: false }
+    return { line, text, lastLine, isAboutAbove, hasAddress: mayBeAddress(text), isCell: false }
   })
   const { byLine, headings } = readHeadings(lines, headingMeaningsOf(options, textWidth), options.askAboutWords)
   const written = lines.values().flatMap(({ line, text }) => {

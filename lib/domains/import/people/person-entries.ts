@@ -18,6 +18,9 @@ export type ListedPerson = Pick<PersonEntry, 'line' | 'name' | 'status' | 'note'
   otherCells?: string
 }
 
+/** The most characters of other words and cells that the preview shows for one person. */
+export const maxWordsLength = 400
+
 /** Checks names and addresses. A repeated address gives its name and status to its first entry. */
 export async function personEntriesOf(
   listed: readonly ListedPerson[],
@@ -31,7 +34,7 @@ export async function personEntriesOf(
     if (entries.length % 1000 === 999) await pause()
     const entry = personEntryOf(one)
     const words = askAboutWords && [one.words, one.otherCells].filter(Boolean).join(', ')
-    if (words) entry.words = shorten(words, 160)
+    if (words) entry.words = shorten(words, maxWordsLength)
     if (one.isFinal) finals.add(entry.email)
     const first = firsts.get(entry.email)
     entries.push(

@@ -3,7 +3,7 @@ import { readCsv } from '#domains/import/formats/csv'
 import { readExcel, type Sheet } from '#domains/import/formats/excel'
 import { isOneAddress } from '#domains/import/rules-addresses'
 import { maxBy, type Row, unreadableFileError } from '#domains/import/rules-table-rows'
-import { saveAsAdvice, unsupportedFormatMessage } from '#domains/import/view'
+import { type StatusDecision, saveAsAdvice, unsupportedFormatMessage } from '#domains/import/view'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
 import { withLabel } from '#lib/text/wording'
@@ -11,7 +11,7 @@ import { t } from '#lib/translation/t'
 import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './people-from-table-or-text.ts'
 import { remarksOnOtherAddresses } from './remarks.ts'
 import { undecidedStatusWarning } from './rules.ts'
-import { findHeader, hasKnownHeader, isMarkedList, isTable } from './rules-guess-columns.ts'
+import { findHeader, hasKnownHeader, isListWithToLines, isMarkedList, isTable } from './rules-guess-columns.ts'
 
 /** The people in a file. `warnings` are about the whole file. */
 type PeopleFile = { people: PeopleList; warnings: string[] }
@@ -84,8 +84,14 @@ async function readPeopleText(bytes: Buffer, options: ListOptions, warnings: str
   return withOtherAddresses(read, rows.value)
 }
 
-/** A numbered list is no table, except for programs, whose options may name its columns. */
+/** To lines and numbered lists are no tables. A numbered one stays a table for programs, and if the options name its cells. */
 function isReadAsList(rows: readonly Row[], header: Row | undefined, options: ListOptions): boolean {
-  const namesColumn = options.columns !== undefined || options.meanings?.some(({ column }) => column === 1)
-  return options.askAboutWords === true && !namesColumn && isMarkedList(rows, header)
+  const { askAboutWords, columns, meanings = [] } = options
+  if (isListWithToLines(rows, header, askAboutWords)) return true
+  if (!askAboutWords || columns || !isMarkedList(rows, header)) return false
+
+  // Column 3 has the words beside the address in both readings.
+  const namesCell = ({ column, value }: StatusDecision) =>
+    column === 1 || (column > 3 && value !== undefined && rows.some(({ cells }) => cells[column - 1] === value))
+  return !meanings.some(namesCell)
 }

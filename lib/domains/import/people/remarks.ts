@@ -22,7 +22,7 @@ export function remarkMessageOf({ text, beside, leavesOut }: Remark): string {
 
 /** Quotes the headings, labels and words that `columns` don't show. */
 export function remarksOnWords(
-  people: readonly { line: number; address: string; words?: string; label?: string }[],
+  people: readonly { line: number; address: string; words?: string; label?: string; unclearLine?: { text: string } }[],
   headings: readonly PastedLine[],
   columns: readonly StatusColumn[],
   askAboutWords = false,
@@ -31,6 +31,7 @@ export function remarksOnWords(
   const values = columns.flatMap((column) => column.values)
   // A program's user sees no form with the values. So they hear of words that change nothing, and of a heading that says no.
   const shown = new Set(values.filter(({ means }) => askAboutWords || means !== 'yes').map(({ value }) => keyOf(value)))
+  for (const { unclearLine } of people) if (unclearLine) shown.add(keyOf(unclearLine.text))
   const nos = new Set(values.filter(({ means }) => !askAboutWords && means === 'no').map(({ value }) => keyOf(value)))
 
   const above = headings

@@ -1,10 +1,10 @@
 import { isOneAddress, mayBeAddress } from '#domains/import/rules-addresses'
 import { headerSearchRows, maxBy, type Row } from '#domains/import/rules-table-rows'
 import type { Columns } from '#domains/import/view'
-import { mayBeHeading } from './rules-guessed-headings.ts'
+import { mayBeHeading } from './rules-headings.ts'
 import { isListItem, labelOf, mailLabel, withoutListMark } from './rules-pasted-lines.ts'
 import { columnRulesOf, lettersOf, parseNormalizedWordList, personStatusOfCell } from './rules-status-keywords.ts'
-import { possibleHeadingIn } from './rules-table-lines.ts'
+import { hasAddressInCell, possibleHeadingIn } from './rules-table-lines.ts'
 import { addressesIn, isNameOf } from './rules-words.ts'
 
 // Not translated in this file: words to look for, in many languages.
@@ -38,23 +38,23 @@ const mentionsEmail = (header: string) =>
   !/@|\w\.\w/.test(header) && emailWords.some((word) => lettersOf(header).includes(word))
 
 const filledCellCountOf = ({ cells }: Row) => cells.filter(Boolean).length
-const hasAddress = ({ cells }: Row) => cells.some(isOneAddress)
+const hasAddressColumn = ({ cells }: Row) => cells.some(isOneAddress)
 export const hasKnownHeader = ({ cells }: Row): boolean => cells.some(isKnownHeader)
 
 /** "Do not email:" mentions email too, but is about the people below it. */
-const isHeading = (row: Row) => !hasKnownHeader(row) && mayBeHeading(possibleHeadingIn(row))
+const isAboutPeopleBelow = (row: Row) => !hasKnownHeader(row) && mayBeHeading(possibleHeadingIn(row))
 
 /** Finds the header row, which may be below a title row; undefined if there is none. */
 export function findHeader(rows: readonly Row[]): Row | undefined {
-  const top = rows.slice(0, headerSearchRows).filter((row) => hasAddress(row) || !isHeading(row))
+  const top = rows.slice(0, headerSearchRows).filter((row) => hasAddressColumn(row) || !isAboutPeopleBelow(row))
   // A header can't be below an email address, unless that address is in a title row with fewer cells than the header.
   const mayBeAbove = (above: Row, row: Row) =>
-    !hasAddress(above) || (filledCellCountOf(above) < filledCellCountOf(row) && hasKnownHeader(row))
+    !hasAddressColumn(above) || (filledCellCountOf(above) < filledCellCountOf(row) && hasKnownHeader(row))
   const isAboveData = (row: Row, at: number) =>
-    !hasAddress(row) && top.slice(0, at).every((above) => mayBeAbove(above, row))
+    !hasAddressColumn(row) && top.slice(0, at).every((above) => mayBeAbove(above, row))
   const named = top.filter((row, at) => isAboveData(row, at) && row.cells.some(mentionsEmail))
   if (named.length > 0) return maxBy(named, (row) => filledCellCountOf(row) + row.cells.filter(isKnownHeader).length)
-  const first = top.find(hasAddress)
+  const first = top.find(hasAddressColumn)
   if (!first) return undefined
   // `Name <address>` is also how a To line looks, so only a header that we know makes it a table.
   const needsKnownHeader = first.cells.some((cell) => cell.includes('<'))
@@ -76,15 +76,21 @@ export function isTable(rows: readonly Row[], header: Row | undefined): boolean 
   return !labelOf(header.cells[0] ?? '') && rows.some(fitsHeader)
 }
 
+/** Whether only To lines make rows look like a table. For programs, a list with other people stays the table that it was. */
+export function isListWithToLines(rows: readonly Row[], header: Row | undefined, askAboutWords = false): boolean {
+  const others = rows.filter(({ cells }) => !mailLabel.test(cells.join('\t')))
+  return others.length < rows.length && !isTable(others, header) && (askAboutWords || !others.some(hasAddressInCell))
+}
+
 /** Whether each person's line is numbered or has a bullet. */
 export function isMarkedList(rows: readonly Row[], header: Row | undefined): boolean {
-  return (header?.width ?? 1) === 1 && rows.filter(hasAddress).every(({ cells }) => isListItem(cells.join(' ')))
+  return (header?.width ?? 1) === 1 && rows.filter(hasAddressColumn).every(({ cells }) => isListItem(cells.join(' ')))
 }
 
 /** Whether a row has a cell without an address beside one with an address, and no label such as `To:`. */
 function hasNameOrStatus({ cells }: Row): boolean {
   const text = cells.join('\t')
-  if (!mayBeAddress(text) || mailLabel.test(text)) return false
+  if (!mayBeAddress(text)) return false
   if (labelOf(cells[0] ?? '') && addressesIn(text).length > 1) return false
 
   const outsideBrackets = text.replace(/\([^()]*\)/g, (part) => part.replaceAll('\t', ' ')).split('\t')
@@ -94,13 +100,13 @@ function hasNameOrStatus({ cells }: Row): boolean {
 
 /** Whether rows without a header have the addresses in one column, and something else beside them. */
 function isHeaderlessTable(rows: readonly Row[]): boolean {
-  const data = rows.filter(hasAddress)
+  const data = rows.filter(hasAddressColumn)
   const places = new Set(data.map(({ cells }) => cells.findIndex(isOneAddress)))
   const cells = data.flatMap((row) => row.cells.filter(Boolean))
   const addresses = cells.filter(isOneAddress)
   if (addresses.length === 0 || addresses.some((cell) => cell.includes('<'))) return false
   // A few lines of `Name, address` among those of `Name - address` make no table.
-  const lines = rows.filter((row) => row.width === 1 && !hasAddress(row) && mayBeAddress(row.cells.join()))
+  const lines = rows.filter((row) => row.width === 1 && !hasAddressColumn(row) && mayBeAddress(row.cells.join()))
   if (lines.length >= data.length && data.every((row) => filledCellCountOf(row) <= 2)) return false
   // Even one cell beside an address makes it a table, since that cell may say that the person opted out.
   const hasRemark = addresses.length === data.length && cells.length > addresses.length

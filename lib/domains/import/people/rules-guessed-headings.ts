@@ -1,16 +1,12 @@
-import { isMarked, type ListLine, type Place } from './rules-headings.ts'
+import { isMarked, type ListLine, mayBeHeading, type Place } from './rules-headings.ts'
 import { isListItem, labelOf } from './rules-pasted-lines.ts'
-import { maySayNo, statusInWords } from './rules-status-in-words.ts'
+import { maySayNo } from './rules-status-in-words.ts'
 import { addressesIn, isNameOf, isWrittenLikeName, partsOf } from './rules-words.ts'
 
-// Release 0.14.0 guessed which lines are headings. Programs rely on the people that it imported, and their `meanings` name
-// its headings. So this must not change. By itself, it leaves no one out.
-
-/** Whether a text without an address is marked as a heading, or begins with words about a status. */
-export function mayBeHeading(text: string): boolean {
-  return isMarked(text) || (!labelOf(text) && statusInWords(partsOf(text)[0] ?? '') !== undefined)
-}
-
+/**
+ * How release 0.14.0 guessed that a line is a heading. It is kept so that programs still get everyone whom that release
+ * imported, and so that their `meanings` find its headings. Don't improve it.
+ */
 export function isGuessedHeading({ text, isCell }: ListLine, place: Place): boolean {
   const { isBelowHeading, isAfterGap, heading, next } = place
   const [first = '', secondPart] = partsOf(text)

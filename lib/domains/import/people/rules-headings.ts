@@ -1,11 +1,18 @@
 import { mayBeAddress } from '#domains/import/rules-addresses'
-import { mailLabel, type PastedLine, withoutStatusLabel } from './rules-pasted-lines.ts'
+import { labelOf, mailLabel, type PastedLine, withoutStatusLabel } from './rules-pasted-lines.ts'
 import { maySayNo, statusInWords } from './rules-status-in-words.ts'
 import { lettersOf, personStatusOfCell } from './rules-status-keywords.ts'
 import { partsOf, trimPunctuation } from './rules-words.ts'
 
-/** A line of a list, or a row of a table (`isCell`). A row that can't be a heading has no `text`. */
-export type ListLine = PastedLine & { hasAddress: boolean; lastLine: number; isCell: boolean }
+/** A line of a list, or a row of a table (`isCell`), of which `text` has only what may be a heading. */
+export type ListLine = PastedLine & {
+  /** Differs from `line` if the text has line breaks. */
+  lastLine: number
+  hasAddress: boolean
+  /** Whether it is about the person above it. */
+  isAboutAbove: boolean
+  isCell: boolean
+}
 
 /** Where a line stands. `heading` is the last one above it, and `next` is the line below. */
 export type Place = { isBelowHeading: boolean; isAfterGap: boolean; heading: string; next: string }
@@ -15,7 +22,7 @@ type Heading = { text: string; level: number }
 /** The level of a heading without `#`, which is below all those of Markdown. */
 const plainLevel = 7
 
-export const isMarked = (text: string): boolean => /^#{1,6} |[:：][*_]{0,2}$/.test(text.trim())
+export const isMarked = (text: string): boolean => /^#{1,6}[ \p{L}]|[:：][*_]{0,2}$/u.test(text.trim())
 
 /** Whether a text has no other word than a status, as `Not going (2)`. */
 export function isJustStatus(text: string): boolean {
@@ -23,12 +30,17 @@ export function isJustStatus(text: string): boolean {
   return second === undefined && personStatusOfCell(first, true) !== undefined
 }
 
-/** A heading begins with `#`, ends with a colon, or is just a status. It has an address only in parentheses. */
-export function isHeading(text: string): boolean {
-  if (mayBeAddress(text.replace(/\([^()]*\)/g, ''))) return false
+/** A heading begins with `#`, ends with a colon, or is just a status. It has an address only in a remark: `(ask a@…)`. */
+export function isHeading({ text, isAboutAbove }: ListLine): boolean {
+  if (isAboutAbove || mayBeAddress(text.replace(/\([^()\s]*\s[^()]*\)/g, ''))) return false
 
   // Not translated: people write this status in place of a missing address.
   return isMarked(text) || (isJustStatus(text) && lettersOf(text) !== 'noemail')
+}
+
+/** Whether a text without an address is marked as a heading, or begins with words about a status. */
+export function mayBeHeading(text: string): boolean {
+  return isMarked(text) || (!labelOf(text) && statusInWords(partsOf(text)[0] ?? '') !== undefined)
 }
 
 /** For each line that is no heading, the heading that holds for it. That is empty above the first one. */
@@ -59,7 +71,7 @@ export function headingsByLine(
 
 /** Without `#`, a year or a line right below a heading is a subheading, unless it names a status of its own. */
 function levelOf(text: string, { isBelowHeading, isAfterGap }: Place): number {
-  const markdown = /^#{1,6}(?= )/.exec(text)
+  const markdown = /^#{1,6}(?=[ \p{L}])/u.exec(text)
   if (markdown) return markdown[0].length
 
   const isSubheading = ((isBelowHeading && !isAfterGap) || !/\p{L}/u.test(text)) && !statusInWords(text)

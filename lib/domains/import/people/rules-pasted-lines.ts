@@ -1,5 +1,5 @@
 import { mayBeAddress } from '#domains/import/rules-addresses'
-import { maySayNo, statusInWords } from './rules-status-in-words.ts'
+import { isOrMaySayNo, maySayNo, statusInWords } from './rules-status-in-words.ts'
 import { columnRulesOf } from './rules-status-keywords.ts'
 import { addressesIn, isWrittenLikeName } from './rules-words.ts'
 
@@ -9,7 +9,8 @@ export type PastedLine = { line: number; text: string }
 // Not translated: the labels of an email's header. In `An: an@example.org`, the German one is a name.
 export const mailLabel = /^[\s*>]*(?:to|cc|bcc|from|(?:an|von|à|de|para|cc[io])(?!:\s*[^\s@]+@\S+$))\s?:/i
 
-const listMark = /^\s*(?:[-*•]|\d+[.)])\s/
+/** Matches a bullet, or a number such as `1.`, `a)`, `(1)`, `#1` or `1 -`. After `1.`, the space may be missing. */
+const listMark = /^\s*(?:(?:[-*•]|\d+[.)]|[a-z]\)|[[(]\d{1,3}[\])]|#\d+|\d{1,3} -)\s|\d+[.)](?=\p{Lu}\p{L}*[\s,]))/u
 
 export const isListItem = (text: string): boolean => listMark.test(text)
 export const withoutListMark = (text: string): string => text.replace(listMark, '')
@@ -26,19 +27,25 @@ export function withoutStatusLabel(text: string): string {
   return label && columnRulesOf(label, false).isStatus ? text.slice(label.length) : text
 }
 
+/** With `isAboutAbove`, the line is about the person above it, but a program gets it as a line of its own. */
+type JoinedLine = PastedLine & { isAboutAbove: boolean }
+
 /** The lines that aren't blank. Those that belong together, such as a wrapped To line, are joined. */
-export function joinWrappedLines(lines: readonly string[], askAboutWords = false): PastedLine[] {
-  const joined: PastedLine[] = []
+export function joinWrappedLines(lines: readonly string[], askAboutWords = false): JoinedLine[] {
+  const joined: JoinedLine[] = []
   let hasLabel = false
+  let person = ''
   for (const [at, text] of lines.entries()) {
+    const isAboutAbove = text.trim() !== '' && isAboutPerson(person, text)
+    if (!isAboutAbove) person = text
     if (!text.trim()) continue
 
     const open = joined.at(-1)
     const above = lines[at - 1] ?? ''
-    if (open && above.trim() && (isWrapped(above, text, hasLabel) || isAboutPersonAbove(above, text, askAboutWords)))
-      open.text += `\n${text}`
+    const joinsPerson = isAboutAbove && (askAboutWords || countsForPrograms(above, text))
+    if (open && above.trim() && (isWrapped(above, text, hasLabel) || joinsPerson)) open.text += `\n${text}`
     else {
-      joined.push({ line: at + 1, text })
+      joined.push({ line: at + 1, text, isAboutAbove })
       hasLabel = labelOf(text) !== ''
     }
   }
@@ -62,14 +69,22 @@ function isWrapped(above: string, text: string, hasLabel: boolean): boolean {
   return isInList && isWrittenLikeName(end) && /^[^<@]*</.test(text)
 }
 
-/** Right below a person, words that are indented, in brackets, or follow a label such as `Status:` are about them. */
-export function isAboutPersonAbove(above: string, text: string, askAboutWords: boolean): boolean {
-  const isBelowPerson = mayBeAddress(above) && !mayBeAddress(text) && !text.trimEnd().endsWith(':')
-  if (!isBelowPerson) return false
-  if (text.startsWith('(') || text.search(/\S/) > above.search(/\S/)) return true
+const isSetOff = (person: string, text: string) => text.startsWith('(') || text.search(/\S/) > person.search(/\S/)
 
-  // A program has always got the person above `Status: maybe`. `RSVP: declined` is a status, but `Going: Gus` is none.
+/** Below a person's line, words that are indented, in brackets, or follow a label such as `Status:` are about them. */
+export function isAboutPerson(person: string, text: string): boolean {
+  if (!mayBeAddress(person) || mayBeAddress(text) || text.trimEnd().endsWith(':')) return false
+  if (isSetOff(person, text)) return true
+
   const label = labelOf(text)
-  const { isStatus = false, no } = columnRulesOf(label, false)
-  return label && maySayNo(text.slice(label.length)) ? isStatus || no === 'no' : isStatus && askAboutWords
+  if (!label) return false
+
+  // `RSVP: declined` is a status, but `Going: Gus` is none.
+  const { isStatus, no } = columnRulesOf(label, false)
+  return isStatus === true || (no === 'no' && isOrMaySayNo(text.slice(label.length)))
+}
+
+/** Earlier releases read only the first line below a person, and after a label only a no. */
+function countsForPrograms(above: string, text: string): boolean {
+  return mayBeAddress(above) && (isSetOff(above, text) || maySayNo(text.slice(labelOf(text).length)))
 }

@@ -1,12 +1,12 @@
 import type { StatusDecision } from '#domains/import/view'
 import { isGuessedHeading } from './rules-guessed-headings.ts'
 import { headingsByLine, isHeading, isJustStatus, type ListLine, type Place } from './rules-headings.ts'
-import type { PastedLine } from './rules-pasted-lines.ts'
+import { mailLabel, type PastedLine } from './rules-pasted-lines.ts'
 import { isOrMaySayNo, statusInWords } from './rules-status-in-words.ts'
 import { yesOrNoIn } from './rules-status-keywords.ts'
 import { normalizeCellValue } from './rules-statuses.ts'
-import { aroundBareNo, belowEndOfNo, firstPersonIn, inParagraphOfNo, type UnclearLine } from './rules-unclear-lines.ts'
-import { trimPunctuation } from './rules-words.ts'
+import { aroundUnmarkedNo, belowEndOfNo, inParagraphOfNo, type UnclearLine } from './rules-unclear-lines.ts'
+import { rememberingResults, trimPunctuation } from './rules-words.ts'
 
 /** What other lines say about a person. With `isUnsure`, the words in `heading` may be no heading, so the person waits. */
 export type WordsAbove = { heading?: string; isUnsure?: boolean; unclearLine?: UnclearLine }
@@ -16,14 +16,13 @@ export type ReadHeadings = { byLine: Map<number, WordsAbove>; headings: PastedLi
 
 type List = {
   lines: readonly ListLine[]
-  headings: ReadonlyMap<number, string>
+  /** The heading of each line that is none. */
+  headingAbove: ReadonlyMap<number, string>
+  /** The words that may say no at the top of a line's paragraph. */
   paragraphs: ReadonlyMap<number, string>
-  /** The headings as release 0.14.0 read them. */
+  /** As `headingAbove`, but as release 0.14.0 read the list, and with the lines that `meanings` names as headings. */
   guessed: ReadonlyMap<number, string>
-  /** Whether `meanings` has an answer for these words, which makes them a heading. */
-  isAnswered: (text: string) => boolean
-  /** Whether `meanings` has an answer for all unknown headings. */
-  answersUnknown: boolean
+  decisions: readonly StatusDecision[]
 }
 
 /** @param decisions - the `meanings` for the column of headings */
@@ -32,66 +31,99 @@ export function readHeadings(
   decisions: readonly StatusDecision[],
   askAboutWords = false,
 ): ReadHeadings {
-  const named = new Set(decisions.flatMap(({ value }) => normalizeCellValue(value ?? '') || []))
-  const isNamed = (text: string) => named.has(normalizeCellValue(trimPunctuation(text)))
-  const leavesOutOthers = decisions.some(({ value, means }) => value === undefined && means !== 'yes')
-
-  // Programs have always got the person in `Ana (ana@example.org):`.
+  // Programs have always got the person in `Crew (ask ana@example.org):`.
   const isPersonForPrograms = (one: ListLine, place: Place) => one.hasAddress && !isGuessedHeading(one, place)
-  const headings = headingsByLine(
+  const headingAbove = headingsByLine(
     lines,
-    (one, place) => isHeading(one.text) && (askAboutWords || !isPersonForPrograms(one, place)),
+    (one, place) => isHeading(one) && (askAboutWords || !isPersonForPrograms(one, place)),
   )
-  const list: List = {
-    lines,
-    headings,
-    paragraphs: inParagraphOfNo(lines, headings),
-    guessed: headingsByLine(
-      lines,
-      (one, place) => (!one.hasAddress && isNamed(one.text)) || isGuessedHeading(one, place),
-    ),
-    answersUnknown: decisions.some(({ value }) => value === undefined),
-    isAnswered: (text) => text !== '' && (leavesOutOthers || isNamed(text)),
-  }
+  const paragraphs = inParagraphOfNo(lines, headingAbove)
 
-  const wordsAboveOf = askAboutWords ? readerForForm(list) : readerForPrograms(list)
+  const mayLeaveOut = !askAboutWords && (headingAbove.size < lines.length || paragraphs.size > 0)
+  const guessed = mayLeaveOut || decisions.length > 0 ? guessHeadings(lines, decisions) : new Map<number, string>()
+  const wordsAboveOf = (askAboutWords ? readerForForm : readerForPrograms)({
+    lines,
+    headingAbove,
+    paragraphs,
+    guessed,
+    decisions,
+  })
+
   return {
-    byLine: new Map(headings.keys().map((line) => [line, wordsAboveOf(line)])),
-    headings: lines.filter(({ line }) => !headings.has(line)),
+    byLine: new Map(headingAbove.keys().map((line) => [line, wordsAboveOf(line)])),
+    headings: lines.filter(({ line }) => !headingAbove.has(line)),
   }
 }
 
-function readerForForm({ lines, headings, paragraphs, guessed, isAnswered }: List): (line: number) => WordsAbove {
-  const unclearLines = new Map([...belowEndOfNo(lines, headings), ...aroundBareNo(lines, headings)])
+function guessHeadings(lines: readonly ListLine[], decisions: readonly StatusDecision[]): Map<number, string> {
+  const named = new Set(decisions.flatMap(({ value }) => normalizeCellValue(value ?? '') || []))
+  const isNamed = ({ text, hasAddress }: ListLine) =>
+    !hasAddress && named.has(normalizeCellValue(trimPunctuation(text)))
+
+  return headingsByLine(lines, (one, place) => isNamed(one) || isGuessedHeading(one, place))
+}
+
+/** Words count as a heading if an answer names them, or if it leaves out everyone under an unknown heading. */
+function isAnswered(text: string, decisions: readonly StatusDecision[]): boolean {
+  const isAbout = ({ value, means }: StatusDecision) =>
+    value === undefined ? means !== 'yes' : normalizeCellValue(value) === normalizeCellValue(text)
+
+  return text !== '' && decisions.some(isAbout)
+}
+
+function readerForForm({ lines, headingAbove, paragraphs, guessed, decisions }: List): (line: number) => WordsAbove {
+  const unclearLines = new Map([...belowEndOfNo(lines, headingAbove), ...aroundUnmarkedNo(lines, headingAbove)])
+  // The form's answer about a paragraph holds for that paragraph alone.
+  const ofParagraphs = new Set(paragraphs.values())
+  const isHeadingByAnswer = rememberingResults((text) => !ofParagraphs.has(text) && isAnswered(text, decisions))
 
   return (line) => {
     const paragraph = paragraphs.get(line)
     if (paragraph) return { heading: paragraph, isUnsure: true }
 
     const unclearLine = unclearLines.get(line)
-    if (unclearLine && !isAnswered(unclearLine.text)) return { unclearLine }
+    if (unclearLine && !isHeadingByAnswer(unclearLine.text)) return { unclearLine }
 
-    const answered = guessed.get(line) ?? ''
-    return { heading: isAnswered(answered) ? answered : (headings.get(line) ?? '') }
+    const earlier = guessed.get(line) ?? ''
+    return { heading: isHeadingByAnswer(earlier) ? earlier : (headingAbove.get(line) ?? '') }
   }
 }
 
 /** A program loses no one whom release 0.14.0 imported, and no one to a title in free words. */
-function readerForPrograms(list: List): (line: number) => WordsAbove {
-  const { lines, headings, paragraphs, guessed, isAnswered, answersUnknown } = list
-  const hasOnlyTitle = lines.slice(firstPersonIn(lines, headings)).every(({ line }) => headings.has(line))
-  const isFreeTitle = (text: string) => hasOnlyTitle && !isJustStatus(text) && yesOrNoIn(text) === undefined
+function readerForPrograms({
+  lines,
+  headingAbove,
+  paragraphs,
+  guessed,
+  decisions,
+}: List): (line: number) => WordsAbove {
+  const answersUnknown = decisions.some(({ value }) => value === undefined)
+  const isHeadingByAnswer = rememberingResults(
+    (text) => isAnswered(text, decisions) || (answersUnknown && statusInWords(text)?.[0] === 'unknown'),
+  )
+  const saysNo = rememberingResults(isOrMaySayNo)
+  const hasFreeTitle = isOnlyHeadingAFreeTitle(lines, headingAbove)
 
   return (line) => {
     const earlier = guessed.get(line) ?? ''
-    if (isAnswered(earlier) || (answersUnknown && statusInWords(earlier)?.[0] === 'unknown'))
-      return { heading: earlier }
-    if (!earlier || !isOrMaySayNo(earlier)) return {}
+    if (isHeadingByAnswer(earlier)) return { heading: earlier }
+    if (!saysNo(earlier)) return {}
 
     const paragraph = paragraphs.get(line)
     if (paragraph) return { heading: paragraph, isUnsure: true }
 
-    const heading = headings.get(line) ?? ''
-    return isFreeTitle(heading) ? {} : { heading }
+    return hasFreeTitle ? {} : { heading: headingAbove.get(line) ?? '' }
   }
+}
+
+/** Whether the only heading with people below it stands above everyone, and is more than a status. */
+function isOnlyHeadingAFreeTitle(lines: readonly ListLine[], headingAbove: ReadonlyMap<number, string>): boolean {
+  const people = lines.filter(({ line, hasAddress }) => hasAddress && headingAbove.has(line)).map(({ line }) => line)
+  const [first = 0, last = 0] = [people[0], people.at(-1)]
+  const [title, other] = lines.filter(
+    ({ line, text }) => line < last && !headingAbove.has(line) && !mailLabel.test(text),
+  )
+  if (!title || other || title.line > first) return false
+
+  return !isJustStatus(title.text) && yesOrNoIn(title.text) === undefined
 }

@@ -57,3 +57,12 @@ export const joinWords = (texts: readonly string[]): string =>
 /** A table's rules would take 555-010-0100 for a date, which may be that of an opt-out. */
 export const isPhoneNumber = (text: string): boolean =>
   /^[\d ()+,./:-]{7,}$/.test(text) && !/^\d+([-/.])\d\d?\1\d+$/.test(text)
+
+/** For a test of a heading, which thousands of lines may share. */
+export function rememberingResults(test: (text: string) => boolean): (text: string) => boolean {
+  const results = new Map<string, boolean>()
+  return (text) => {
+    if (!results.has(text)) results.set(text, test(text))
+    return results.get(text) === true
+  }
+}
