@@ -2,28 +2,20 @@ import { setImmediate as pause } from 'node:timers/promises'
 import { mayBeAddress } from '#domains/import/rules-addresses'
 import { maxColumns, type Row, tooManyRowsError, unreadableFileError } from '#domains/import/rules-table-rows'
 import type { ImportOptions } from '#domains/import/schema'
-import { anyDate, type Columns, columnKinds, maxRows, type StatusColumn } from '#domains/import/view'
+import { type Columns, columnKinds, maxRows, type StatusColumn } from '#domains/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { parsePastedLine } from './pasted-line.ts'
-import { maxWordsLength, personEntriesOf, shorten } from './person-entries.ts'
+import { personEntriesOf, shorten } from './person-entries.ts'
 import type { Remark } from './remarks.ts'
 import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-guess-columns.ts'
-import { joinWrappedLines, type PastedLine, withoutListMark } from './rules-pasted-lines.ts'
-import { maySayNo } from './rules-status-in-words.ts'
-import { type ColumnRules, columnRulesOf, statusColumnRulesOf } from './rules-status-keywords.ts'
-import {
-  type ColumnStatuses,
-  isHigherPriorityStatus,
-  isPlainWords,
-  normalizeCellValue,
-  readColumnStatuses,
-} from './rules-statuses.ts'
+import { joinWrappedLines, type PastedLine } from './rules-pasted-lines.ts'
 import { hasAddressInCell, listLineOf, personAboveByLine } from './rules-table-lines.ts'
-import { isPhoneNumber, joinWords } from './rules-words.ts'
 import { readHeadings } from './rules-words-above.ts'
 import { readSignUpTimes } from './sign-up-times.ts'
+import { otherCellsOf, peopleInRow } from './table-row.ts'
+import { defaultStatus, readStatusColumns, rowStatusOf } from './table-status-columns.ts'
 import { headingColumnOf, type PersonWithWords, readWordsAsColumns } from './words-as-columns.ts'
 
 /** The people in a file, before they are compared with the site. `remarks` quote what is in no entry. */
@@ -37,10 +29,6 @@ export type PeopleList = {
 
 /** The options for reading a list of people. With `eventId` they are that event's guests, otherwise subscribers. */
 export type ListOptions = Pick<ImportOptions, 'columns' | 'meanings' | 'eventId' | 'dates' | 'askAboutWords'>
-
-type RowStatus = Pick<PersonEntry, 'status' | 'note'>
-
-const defaultStatus: RowStatus = { status: 'yes', note: '' }
 
 /** A line of text is read like a table of two columns: name and address. */
 const textWidth = 2
@@ -121,105 +109,6 @@ const noSuchColumn = (column: number, last: number) =>
 const headingMeaningsOf = ({ meanings = [] }: ListOptions, width: number) =>
   meanings.filter(({ column }) => column === headingColumnOf(width))
 
-type PersonInRow = Pick<PersonWithWords, 'name' | 'address' | 'words' | 'label'>
-
-/** A row has several people if its cell for the address has. */
-function peopleInRow(cells: readonly string[], columns: Columns, rowsBelow: readonly Row[] = []): PersonInRow[] {
-  const [address = '', nameCell = '', last = ''] = columnKinds.map((kind) => cells[columns[kind] - 1])
-  const first = nameInCell(withoutListMark(nameCell))
-  const name = first.endsWith(` ${last}`) ? first : `${first} ${last}`.trim()
-  const words = [maySayNo(name) ? name : '', ...rowsBelow.flatMap((row) => row.cells)]
-
-  const isPlain = !/[<:;,]/.test(address) && address.split('@').length <= 2
-  const found = isPlain ? [] : parsePastedLine(address)
-  if (found.length === 0) return [{ name, address, words: joinWords(words) }]
-
-  return found.map((one) => ({
-    name: name || one.name,
-    address: one.address,
-    label: one.label,
-    words: joinWords([...words, one.words]),
-  }))
-}
-
-/** The cells that aren't imported. Words come before numbers and codes, and are cut so that all of them fit. */
-function otherCellsOf(cells: readonly string[], { email, name, lastName }: Columns): string {
-  const others = cells.filter((cell, at) => cell && ![email, name, lastName].includes(at + 1))
-  const { words = [], codes = [] } = Object.groupBy(others, (cell) => (isPlainWords(cell) ? 'words' : 'codes'))
-  const length = Math.min(60, Math.max(20, Math.floor(maxWordsLength / words.length) - 2))
-
-  return [...words, ...codes.slice(0, 3)].map((cell) => shorten(cell, length)).join(', ')
-}
-
-/** The name in a cell that may be `Name <address>`. A cell with several people has no one name. */
-function nameInCell(cell: string): string {
-  if (!mayBeAddress(cell) || !cell.includes('<')) return cell
-
-  const [only, other] = parsePastedLine(cell)
-  return only && !other ? only.name : ''
-}
-
-type ReadColumn = StatusColumn & ColumnStatuses
-
-/**
- * Finds the columns that may say who opted out or isn't coming. `unread` lists columns to skip, such as email and name.
- * The organizer can override that by choosing one as the status column, or by giving its values a meaning.
- */
-async function readStatusColumns(
-  rows: readonly Row[],
-  { titles, unread, hasNames }: { titles: readonly string[]; unread: readonly number[]; hasNames: boolean },
-  { columns, meanings = [], eventId, askAboutWords = false }: ListOptions,
-): Promise<Result<ReadColumn[]>> {
-  const found: ReadColumn[] = []
-  for (const [at, title] of titles.entries()) {
-    const column = at + 1
-    const decisions = meanings.filter((one) => one.column === column)
-    const isChosen = column === columns?.status
-    if (unread.includes(column) && !isChosen && decisions.length === 0) continue
-    await pause()
-    const cells = rows.map((row) => row.cells[at] ?? '')
-    const usual = (isChosen ? statusColumnRulesOf : columnRulesOf)(title, Boolean(eventId))
-    const isBesideAddress = askAboutWords && !isChosen && !title
-    const reading = isBesideAddress ? rulesWithoutHeader(usual, cells, hasNames) : { ...usual, askAboutWords }
-    const read = readColumnStatuses(cells, reading, decisions, Boolean(eventId))
-    if (!read) continue
-    const listed = new Set(read.values.map(({ value }) => normalizeCellValue(value)))
-    // Release 0.14.0 took phone numbers for dates.
-    if (isBesideAddress) listed.add(anyDate)
-    const stray = decisions.find(({ value }) => value !== undefined && !listed.has(normalizeCellValue(value)))
-    if (stray)
-      return fail(
-        'invalid',
-        'no-such-value',
-        t('Column {column} has no value “{value}”.', { column, value: stray.value ?? '' }),
-      )
-    found.push({ column, header: shorten(title, 200), ...read })
-  }
-  return ok(found)
-}
-
-/** Without a header, words in a column are words beside the address, unless they may be the names. */
-function rulesWithoutHeader(usual: ColumnRules, cells: readonly string[], hasNames: boolean): ColumnRules {
-  const filled = cells.filter(Boolean)
-  const numbersRows = cells.every((cell, at) => cell === String(at + 1))
-  if (numbersRows || filled.every(isPhoneNumber)) return { asks: 'never' }
-
-  const hasWords = filled.some((cell) => /\p{L}/u.test(cell) && isPlainWords(cell))
-  const mayBeNames = !hasNames && filled.length === cells.length
-  const statusIn: ColumnRules['statusIn'] = (cell) => (isPhoneNumber(cell) ? ['yes', cell] : undefined)
-  return hasWords && !mayBeNames ? { asks: 'always', statusIn } : usual
-}
-
-/** A row's status, with a note that quotes the cell it comes from. */
-function rowStatusOf(cells: readonly string[], columns: readonly ReadColumn[]): RowStatus {
-  return columns.reduce((statusInfo, { column, header, statuses }) => {
-    const cell = cells[column - 1] ?? ''
-    const status = statuses.get(normalizeCellValue(cell)) ?? 'unknown'
-    if (!isHigherPriorityStatus(status, statusInfo.status)) return statusInfo
-    return { status, note: describeCell(column, shorten(header), shorten(cell)) }
-  }, defaultStatus)
-}
-
 /** Reads the people in lines of text. `header` is a row that only says that addresses follow. */
 export async function peopleFromText(text: string, options: ListOptions, header?: Row): Promise<Result<PeopleList>> {
   // Refuse an overlong list early, by counting @ signs. Allow two per person, since a name can repeat the address.
@@ -259,9 +148,4 @@ async function readListedPeople(
 
   const { people, statusColumns, remarks } = await readWordsAsColumns(listed, headings, width, options)
   return ok({ entries: await personEntriesOf(people, options), statusColumns, remarks })
-}
-
-function describeCell(column: number, header: string, value: string): string {
-  if (header) return value ? t('“{header}” is “{value}”', { header, value }) : t('“{header}” is empty', { header })
-  return value ? t('Column {column} is “{value}”', { column, value }) : t('Column {column} is empty', { column })
 }
