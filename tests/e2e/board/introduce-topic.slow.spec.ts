@@ -25,7 +25,8 @@ test('someone offers to introduce a topic without a connection, everyone hears o
   await expect(await openMore(guest, 'Apples')).toBeVisible()
   await guest.context().setOffline(true)
   await guest.getByRole('button', { name: 'Introduce Apples' }).click()
-  await expect(guest.getByText('you’ll introduce it')).toBeVisible()
+  // The menu has these words too, until the browser reports that it has closed.
+  await expect(guest.getByRole('region', { name: 'Topics' }).getByText('you’ll introduce it')).toBeVisible()
   await guest.context().setOffline(false)
   await expect(page.getByText(/Gus.? will introduce it/)).toBeVisible({ timeout: 30_000 })
   await expect(await openMore(page, 'Apples')).toBeVisible()
