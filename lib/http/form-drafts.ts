@@ -17,6 +17,10 @@ const acceptedMark = { code: 'wrong-address' }
 const ownerOf = (browser: string, form: string) =>
   form === 'report' ? createHash('sha256').update(`${form} ${browser}`).digest('base64url') : browser
 
+/** The name of a form on the page of one emailed link. It has a hash, because tokens are never stored. */
+export const formNameForLink = (form: string, token: string): string =>
+  `${form} ${createHash('sha256').update(token).digest('base64url')}`
+
 const lifetimeMinutes = 10
 const maxDraftsPerBrowser = 20
 

@@ -1,13 +1,12 @@
-import { createHash } from 'node:crypto'
-import { readAcceptedValues, saveFormDraft } from './form-drafts.ts'
+import { formNameForLink, readAcceptedValues, saveFormDraft } from './form-drafts.ts'
 
 // The page of an emailed link shows the topic that this browser has just sent from it. Looking topics up by their author
 // instead would show anonymous ones to anyone who has the link.
 
 type SentTopic = { id: string; title: string }
 
-// Not translated: a key. It has a hash, because tokens are never stored.
-const formNameOf = (token: string) => `topic ${createHash('sha256').update(token).digest('base64url')}`
+// Not translated: a key.
+const formNameOf = (token: string) => formNameForLink('topic', token)
 
 /** `id` is that of the form. If it was sent before, the board has the first text, so this keeps it too. */
 export async function saveSentTopic(browser: string, token: string, { id, title }: SentTopic): Promise<void> {

@@ -6,6 +6,7 @@ import { StickyButtons } from '#components/ui/sticky-buttons.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { InvitationView } from '#domains/events/invitations/view'
 import type { Draft } from '#lib/http/form-drafts'
+import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
@@ -42,6 +43,7 @@ function SaveSeatForm({ token, invitation, draft }: Props): ReactNode {
   return (
     <form method="post" action={paths.api.invitation(token)} data-keeps-all-input className="flex flex-col gap-4">
       <TimeZoneField />
+      <input type="hidden" name="formId" value={newId()} />
       {name || forwarded ? null : <TextInput {...field('name')} label={t('Your name')} autoComplete="name" required />}
       <ExtraRsvpFields event={event} draft={draft} />
       <StickyButtons>

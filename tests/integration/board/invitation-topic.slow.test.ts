@@ -51,7 +51,7 @@ function aBrowser({ event, token }: { event: Event; token: string }, guestEmail 
   return {
     keep,
     claim,
-    saveSeat: () => send(seatRoute, {}),
+    saveSeat: (formId = newId()) => send(seatRoute, { formId }),
     sentTopic: () => readSentTopic(browserHashOf(cookies()), token),
     async isAsked() {
       const view = await readEventById(event.id)
@@ -102,6 +102,16 @@ it('takes no topic from another browser with the invitation, and shows it none',
   expect(await forwarded.sentTopic()).toBeNull()
   expect(await forwarded.propose('Mine')).toEqual(['Mine', 'not-joined'])
   expect(await topicTitles()).toEqual([title])
+})
+
+it('asks a browser that sends the same form again because the first answer was lost', async () => {
+  const invitation = await anInvitation()
+  const formId = newId()
+  await aBrowser(invitation).saveSeat(formId)
+  const withoutCookies = aBrowser(invitation)
+  await withoutCookies.saveSeat(formId)
+
+  expect(await withoutCookies.isAsked()).toBe(true)
 })
 
 it('proposes in the name of a member who opens someone else’s invitation', async () => {

@@ -32,6 +32,9 @@ export type AnnouncementAction = z.output<typeof announcementBody>
 
 export const invitationBody = z.object({
   name: optional(label(tField('Your name'), 60)).describe('Ignored if the subscriber already has a name.'),
+  formId: optional(id)
+    .catch(undefined)
+    .describe('A random id. A repeat with the same one, within ten minutes, gets the seat’s cookie too.'),
   ...seatChoiceFields,
   ...answers,
   // Without `alwaysNamed`: an invitation may have been forwarded, so it decides nothing about other events.
