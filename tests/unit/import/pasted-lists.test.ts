@@ -285,6 +285,15 @@ it('gives the form each person’s other words and cells, and keeps a program’
   })
 })
 
+it('doesn’t repeat words that a row’s note quotes in full', async () => {
+  const { rows } = await paste(`${a} (can’t make it)\n${b} (unsubscribed, by phone)`, form)
+
+  expect(rows.map(({ note, words }) => [note, words])).toEqual([
+    ['Marked “can’t make it”', undefined],
+    ['Marked “unsubscribed”', 'unsubscribed, by phone'],
+  ])
+})
+
 it('shows the last of many long cells too, and doesn’t ask about a column that numbers the rows', async () => {
   const answers = Array(7).fill('Meeting other people who lead teams, and hearing what they do')
   const { rows } = await paste(

@@ -54,7 +54,10 @@ export async function readWordsAsColumns(
       if (!isHigherPriorityStatus(status, person.status)) continue
 
       const isFinal = status === 'no' || status === 'unknown'
-      Object.assign(person, { status, isFinal, note: about.needsAnswerForEach ? cell : noteOn(cell, rules) })
+      const mark = markIn(cell, rules)
+      Object.assign(person, { status, isFinal, note: about.needsAnswerForEach ? cell : t('Marked “{mark}”', { mark }) })
+      // Otherwise the person's row would show them twice.
+      if (mark === person.words) person.words = ''
     }
   }
 
@@ -112,7 +115,8 @@ function statusOfWords(text: string, anyStatusCounts: boolean, forGuests: boolea
   return anyStatusCounts || maySayNo(text) ? statusInWords(text, forGuests) : undefined
 }
 
-function noteOn(cell: string, { statusIn }: ColumnRules): string {
+/** The part of a cell that gives its status. */
+function markIn(cell: string, { statusIn }: ColumnRules): string {
   const [status, part = cell] = statusIn?.(cell) ?? []
-  return t('Marked “{mark}”', { mark: shorten(status === 'unknown' ? cell : part) })
+  return shorten(status === 'unknown' ? cell : part)
 }
