@@ -19,7 +19,9 @@ export function useJustChanged(meaning: string | boolean, ms = pressGuardMs): bo
   return last.isNew
 }
 
+export type PressGuard = { 'aria-disabled'?: true; 'data-just-changed'?: '' }
+
 /** Props that make a button ignore presses for a second, without looking disabled. */
-export function usePressGuard(meaning: string) {
+export function usePressGuard(meaning: string): PressGuard {
   return useJustChanged(meaning) ? { 'aria-disabled': true, 'data-just-changed': '' } : {}
 }

@@ -12,7 +12,7 @@ import { moreTimeLabelOf } from '#components/board/stage/thumb-vote-texts.ts'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { usePressGuard } from '#components/ui/use-just-changed.ts'
+import { type PressGuard, usePressGuard } from '#components/ui/use-just-changed.ts'
 import { t, tIn } from '#lib/translation/t'
 
 /** Pause, +1 min and the Timer menu, as one group. At time's up, More time replaces the first two. */
@@ -48,7 +48,7 @@ function MinuteButton(): ReactNode {
 }
 
 /** Like Next topic, the items that end a topic ignore a press that was meant for the topic before. */
-function TimerItems({ guard }: { guard: ReturnType<typeof usePressGuard> }): ReactNode {
+function TimerItems({ guard }: { guard: PressGuard }): ReactNode {
   return (
     <>
       <ActionItem action="minute-more" icon={Plus}>

@@ -5,7 +5,7 @@ import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate, voteCountText } from '#components/board/parts/labels-and-formatting.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
-import { BusyDots } from '#components/ui/busy-dots.tsx'
+import { SendButton } from '#components/board/parts/send-button.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#domains/board/model/state'
@@ -88,10 +88,9 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
       </fieldset>
       <RefusalMessage place="merge" />
       <div className="flex flex-wrap gap-3">
-        <Button type="submit" aria-busy={merging} aria-disabled={into ? undefined : true}>
+        <SendButton busy={merging} aria-disabled={into ? undefined : true}>
           {t('Merge')}
-          <BusyDots on={merging} />
-        </Button>
+        </SendButton>
         <Button variant="secondary" onClick={close}>
           {t('Cancel')}
         </Button>

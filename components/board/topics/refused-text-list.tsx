@@ -12,7 +12,7 @@ import { useAnswers } from '#components/board/takeaway/answers-context.tsx'
 import { refusedAnswerOf } from '#components/board/takeaway/refused-answer.ts'
 import { Button } from '#components/ui/button.tsx'
 import { copyLink, notCopiedText, type ShareOutcome } from '#components/ui/share-link.ts'
-import { usePressGuard } from '#components/ui/use-just-changed.ts'
+import { type PressGuard, usePressGuard } from '#components/ui/use-just-changed.ts'
 import { t } from '#lib/translation/t'
 
 /** The viewer's texts that the server refused, except an answer that is still in its field. */
@@ -40,7 +40,7 @@ export function RefusedTextList(): ReactNode {
   )
 }
 
-type ItemProps = RefusedText & { guard: ReturnType<typeof usePressGuard> }
+type ItemProps = RefusedText & { guard: PressGuard }
 
 function RefusedTextItem({ text, reason, command, guard }: ItemProps): ReactNode {
   const { run, wouldAccept, discardRefusedText, store } = useBoardLive()

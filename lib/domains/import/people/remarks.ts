@@ -36,7 +36,8 @@ export function remarksOnWords(
 
   const above = headings
     .filter(({ text }) => !mailLabel.test(text))
-    .map(({ line, text }) => ({ line, text: trimPunctuation(text), leavesOut: nos.has(keyOf(trimPunctuation(text))) }))
+    .map(({ line, text }) => ({ line, text: trimPunctuation(text) }))
+    .map((heading) => ({ ...heading, leavesOut: nos.has(keyOf(heading.text)) }))
   const beside = people.flatMap(({ line, address, words = '', label = '' }): Remark[] => [
     { line, text: label },
     { line, text: words, beside: shorten(address, 100) },

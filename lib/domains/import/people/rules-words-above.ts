@@ -41,13 +41,8 @@ export function readHeadings(
 
   const mayLeaveOut = !askAboutWords && (headingAbove.size < lines.length || paragraphs.size > 0)
   const guessed = mayLeaveOut || decisions.length > 0 ? guessHeadings(lines, decisions) : new Map<number, string>()
-  const wordsAboveOf = (askAboutWords ? readerForForm : readerForPrograms)({
-    lines,
-    headingAbove,
-    paragraphs,
-    guessed,
-    decisions,
-  })
+  const list = { lines, headingAbove, paragraphs, guessed, decisions }
+  const wordsAboveOf = askAboutWords ? readerForForm(list) : readerForPrograms(list)
 
   return {
     byLine: new Map(headingAbove.keys().map((line) => [line, wordsAboveOf(line)])),
