@@ -164,8 +164,9 @@ export const paths = {
   organizeEvents: (params: { q?: string; upcoming?: number; page?: number } = {}) =>
     `/organize/events${queryString(params)}`,
   organizeSettings: () => '/organize/settings',
-  organizePeople: (params: { q?: string; show?: string; sort?: string | undefined; page?: number } = {}) =>
-    `/organize/people${queryString(params)}`,
+  organizePeople: (
+    params: { q?: string; show?: string; sort?: string | undefined; page?: number; open?: string } = {},
+  ) => `/organize/people${queryString(params)}`,
   organizeAddPerson: () => '/organize/people/new',
   organizePerson: (id: string) => `/organize/people/${encodePart(id)}`,
   /** An organizer's page with its handover form open. The form leads on to deleting the account. */
@@ -187,14 +188,17 @@ export const paths = {
   organizeNewSeries: (from?: string) => `/organize/series/new${queryString({ from })}`,
   organizeSeries: (id: string) => `/organize/series/${encodePart(id)}`,
   organizeEventCopy: (id: string) => `/organize/events/new?from=${encodePart(id)}`,
+  /** A copy of an event without its speakers, co-hosts and sponsors. */
+  organizePlanNext: (id: string) => `/organize/events/new?from=${encodePart(id)}&with=none`,
   organizeEvent: (id: string) => `/organize/events/${encodePart(id)}`,
   organizeGuests: (
     id: string,
-    params: { q?: string; show?: string; sort?: string; page?: number; remove?: string } = {},
+    params: { q?: string; show?: string; sort?: string; page?: number; remove?: string; open?: string } = {},
   ) => `/organize/events/${encodePart(id)}/guests${queryString(params)}`,
   organizeMessages: messagesPath,
   organizeComments: (id: string) => `${messagesPath(id)}#comments`,
   organizePost: (id: string) => `${messagesPath(id)}?post=1#linkedin`,
+  organizeShortPost: (id: string) => `${messagesPath(id)}?post=short#short-post`,
   organizeMessage: (id: string | null, messageId: string, page = 1) =>
     `${messagesPath(id)}/${encodePart(messageId)}${queryString({ page })}`,
   organizeMessageWithWaitlist: (id: string, messageId: string) =>
@@ -204,6 +208,7 @@ export const paths = {
   organizeEdit: (id: string) => `/organize/events/${encodePart(id)}/edit`,
   organizeCancel: (id: string) => `/organize/events/${encodePart(id)}/cancel`,
   organizeAnnounce: (id: string) => `/organize/events/${encodePart(id)}/announce`,
+  organizeNewTopics: (id: string) => `/organize/events/${encodePart(id)}/announce#new-topics`,
   organizeSendTopics: (id: string) => `/organize/events/${encodePart(id)}/send-topics`,
   organizeThankYou: (id: string) => `/organize/events/${encodePart(id)}/notes/thank-you`,
   organizeNotes: (id: string) => `/organize/events/${encodePart(id)}/notes`,

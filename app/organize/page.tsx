@@ -1,41 +1,46 @@
+import { Plus } from 'lucide'
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { checkOff } from '#app/actions'
-import { forbiddenPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { NextEventCard } from '#components/events/overview/next-event-card.tsx'
+import { PlanNextCard } from '#components/events/overview/plan-next-card.tsx'
 import { RehearsalNotices } from '#components/events/overview/rehearsal-notices.tsx'
 import { ToDoList } from '#components/events/overview/to-do-list.tsx'
-import { TurnoutTable } from '#components/events/overview/turnout-table.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
-import { OpenActionItems } from '#components/notes/open-action-items.tsx'
+import { TurnoutSection } from '#components/events/overview/turnout-section.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
+import { ActionItemDoneForm } from '#components/notes/open-action-items.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Card } from '#components/ui/card.tsx'
 import { Pager } from '#components/ui/form/pager.tsx'
-import { TextLink } from '#components/ui/text-link.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import { getRehearsedEvents } from '#domains/board/queries-rehearsals'
-import { getIsOnBreak, getQuietSeries } from '#domains/events/breaks/queries'
+import { getQuietSeries } from '#domains/events/breaks/queries'
 import { getEventWithGuestCounts, getNextEvent } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
 import { isMeetingTime } from '#domains/events/rules-meeting-time'
 import { getBackupStatus, getHealthProblems } from '#domains/health/queries'
 import { getOpenActions } from '#domains/notes/action-items/action-items'
-import { getTurnout } from '#domains/notes/feedback/turnout'
+import { getTopicCount, getTurnout } from '#domains/notes/feedback/turnout'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { countLinksToReview } from '#domains/notes/links-for-library'
-import { getToDos, getTopicToDos } from '#domains/organize/organizer-to-dos'
+import { getToDos, getTopicToDos, type ToDo } from '#domains/organize/organizer-to-dos'
+import { getWhatToPlan } from '#domains/organize/queries-what-to-plan'
+import { currentSite } from '#domains/site/cached-settings'
+import type { Actor } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 import { answerQuestion } from './actions.ts'
-import { loadEventFigures } from './event-figures.ts'
-import { EventOverviewCard } from './event-overview-card.tsx'
 import { GettingStarted } from './getting-started.tsx'
+import { forbiddenPage } from './guard.tsx'
+import { loadGuestFigures, loadNextSteps } from './load-event-overview.ts'
+import { OrganizePage } from './organize-frame.tsx'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize'), robots: { index: false } })
 
-export default async function OrganizePage({ searchParams }: PageProps<'/organize'>): Promise<ReactNode> {
+export default async function OrganizeHomePage({ searchParams }: PageProps<'/organize'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organize())
   if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can manage events.'))
   const listQuery = await searchParams
@@ -49,8 +54,68 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
         page: wanted,
       }),
     )
-  const [next, problems, backups, quietSeries, toDos, topicToDos, suggestions, actions, turnout] = await Promise.all([
-    getNextEvent(actor).then(async (view) => view && { view, event: await getEventWithGuestCounts(actor, view.id) }),
+
+  const [next, turnout] = await Promise.all([loadNext(actor), getTurnout(actor, wanted)])
+  const create = (
+    <ButtonLink href={paths.organizeNewEvent()} variant="secondary" size="small">
+      <Icon of={Plus} />
+      {t('New event')}
+    </ButtonLink>
+  )
+
+  return (
+    <OrganizePage active="home">
+      <SuccessNotice done={listQuery.done} />
+      <PageHeader title={t('Home')} actions={next.offersNewEvent ? null : create} />
+      <RehearsalNotices events={await getRehearsedEvents()} namesEvents />
+      {next.isMeetingNow ? null : <GettingStarted />}
+      {turnout.page > 1 ? null : (
+        <>
+          {next.card}
+          <ToDos actor={actor} onCard={next.toDo} />
+        </>
+      )}
+      <TurnoutSection events={turnout.events} page={turnout.page}>
+        <Pager page={turnout.page} pages={turnout.pages} href={(page) => paths.organize({ page })} />
+      </TurnoutSection>
+    </OrganizePage>
+  )
+}
+
+type CardToDo = { kind: ToDo['kind'] | undefined; eventId: string }
+
+/** Home's card, and what the rest of the page leaves out because of it. */
+type Next = { card: ReactNode; toDo?: CardToDo; isMeetingNow?: boolean; offersNewEvent?: boolean }
+
+async function loadNext(actor: Actor): Promise<Next> {
+  const view = await getNextEvent(actor)
+  const event = view && (await getEventWithGuestCounts(actor, view.id))
+  if (!view || !event?.ok) return loadPlan(actor)
+
+  const [next, guests, topicCount] = await Promise.all([
+    loadNextSteps(actor, event.value, view),
+    loadGuestFigures(actor, event.value, view),
+    getTopicCount(actor, view.id),
+  ])
+  return {
+    card: <NextEventCard next={next} guests={guests} topicCount={topicCount} />,
+    toDo: { kind: next.join ? undefined : next.step.toDo, eventId: view.id },
+    isMeetingNow: isMeetingTime(view, new Date()),
+  }
+}
+
+async function loadPlan(actor: Actor): Promise<Next> {
+  const [plan, { accent }] = await Promise.all([getWhatToPlan(actor), currentSite()])
+
+  return {
+    card: <PlanNextCard plan={plan} accent={accent} />,
+    ...(plan.kind === 'draft' && { toDo: { kind: 'publish', eventId: plan.event.id } }),
+    offersNewEvent: plan.kind === 'first',
+  }
+}
+
+async function ToDos({ actor, onCard }: { actor: Actor; onCard: CardToDo | undefined }): Promise<ReactNode> {
+  const [problems, backups, quietSeries, toDos, topicToDos, suggestions, actions] = await Promise.all([
     getHealthProblems(actor),
     getBackupStatus(actor),
     getQuietSeries(actor),
@@ -58,71 +123,22 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
     getTopicToDos(actor, readTopicTeaser),
     countLinksToReview(actor),
     getOpenActions(actor),
-    getTurnout(actor, wanted),
   ])
-  const isMeetingNow = next && isMeetingTime(next.view, new Date())
-  const create = (
-    <ButtonLink href={paths.organizeNewEvent()} variant={next ? 'secondary' : 'primary'} size="small">
-      {t('New event')}
-    </ButtonLink>
-  )
+  const others = toDos.filter(({ kind, eventId }) => kind !== onCard?.kind || eventId !== onCard.eventId)
+
   return (
-    <Page>
-      <OrganizeNav active="home" />
-      <SuccessNotice done={listQuery.done} />
-      <PageHeader title={t('Organize')} actions={create} />
-      <RehearsalNotices events={await getRehearsedEvents()} namesEvents />
-      {isMeetingNow ? null : <GettingStarted />}
-      {turnout.page > 1 ? null : (
-        <>
-          {next?.event.ok ? (
-            <EventOverviewCard
-              event={next.event.value}
-              view={next.view}
-              figures={await loadEventFigures(actor, next.event.value, next.view)}
-            >
-              <p className="eyebrow">{t('Next event')}</p>
-              <h2 className="text-lead leading-tight wrap-anywhere sm:text-title">
-                <TextLink href={paths.organizeEvent(next.view.id)}>
-                  <bdi>{next.view.title}</bdi>
-                </TextLink>
-              </h2>
-            </EventOverviewCard>
-          ) : (
-            <Card className="mb-5">
-              <p className="text-muted">
-                {(await getIsOnBreak()) ? (
-                  <TextLink href={paths.organizeEvents()}>
-                    {t('You’re taking a break. Open the series to resume it.')}
-                  </TextLink>
-                ) : (
-                  t('No event is coming up. Once you publish one, its numbers show here.')
-                )}
-              </p>
-            </Card>
-          )}
-          <ToDoList
-            problems={problems}
-            lacksDailyCopy={backups.lacksDailyCopy}
-            quietSeries={quietSeries}
-            answerStillMeeting={answerQuestion}
-            toDos={[...toDos, ...topicToDos]}
-            suggestions={suggestions}
-          >
-            {actions.length > 0 ? (
-              <OpenActionItems
-                actions={actions}
-                checkOff={checkOff}
-                folded={false}
-                className="mt-2 [&>ul]:max-w-none"
-              />
-            ) : null}
-          </ToDoList>
-        </>
-      )}
-      <TurnoutTable events={turnout.events} page={turnout.page}>
-        <Pager page={turnout.page} pages={turnout.pages} href={(page) => paths.organize({ page })} />
-      </TurnoutTable>
-    </Page>
+    <ToDoList
+      problems={problems}
+      lacksDailyCopy={backups.lacksDailyCopy}
+      quietSeries={quietSeries}
+      answerStillMeeting={answerQuestion}
+      toDos={[...others, ...topicToDos]}
+      suggestions={suggestions}
+      actionItems={actions.map((action) => (
+        <li key={`${action.event.id} ${action.topic} ${action.text}`} className="py-2.5">
+          <ActionItemDoneForm action={action} checkOff={checkOff} />
+        </li>
+      ))}
+    />
   )
 }

@@ -169,14 +169,16 @@ export function ImportForm({ eventId, separateSeats, backlog, rsvpsCloseAt, time
       </div>
       {shown ? renderPreview(shown) : null}
       {busy ? (
-        <label className="sticky bottom-4 card card-small grid gap-2">
+        <label ref={scrollIntoSight} className="grid scroll-mb-4 gap-2">
           {progress ? progressLabelOf(progress) : t('Reading…')}
-          <progress className="w-full accent-rim" value={progress?.done} max={progress?.total} />
+          <progress className="progress" value={progress?.done} max={progress?.total} />
         </label>
       ) : null}
     </div>
   )
 }
+
+const scrollIntoSight = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' })
 
 function previewHeadingOf({ items, found, added }: Report): string {
   if (items.length === 0) return t('We found {count, plural, one {# person} other {# people}}', { count: found.people })

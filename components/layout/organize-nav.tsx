@@ -1,168 +1,128 @@
-import { ArrowLeft, BookOpen, CalendarDays, CircleHelp, House, Settings, Users } from 'lucide'
-import { Fragment, type ReactNode } from 'react'
-import { cx } from '#components/ui/cx.ts'
+import { ArrowUpRight, ChevronsUpDown, CircleHelp, LogOut, Menu, User } from 'lucide'
+import type { ReactNode } from 'react'
+import { Avatar } from '#components/ui/avatar.tsx'
+import { DetailsMenu } from '#components/ui/details-menu.tsx'
+import { ForgetBrowserForm } from '#components/ui/forget-browser-form.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
-import { perLanguage } from '#lib/language'
+import { tRich } from '#components/ui/t-rich.ts'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { type HelpSubject, helpSections } from './help-sections.ts'
+import { type OrganizePageKey, organizeSections, sectionOf } from './organize-sections.ts'
+import { type HeaderPerson, SiteLogoAndName } from './site-header.tsx'
+import { type ThemeName, ThemeSwitch } from './theme-switch.tsx'
 
-/** The sections of the organizer area ("Organize"), each with its pages. A section links to its first page. */
-const sections = perLanguage(
-  () =>
-    [
-      { name: t('Home'), icon: House, pages: [{ key: 'home', label: t('Home'), href: paths.organize() }] },
-      {
-        name: t('Events'),
-        icon: CalendarDays,
-        pages: [{ key: 'events', label: t('Events'), href: paths.organizeEvents() }],
-      },
-      {
-        name: t('People'),
-        icon: Users,
-        pages: [
-          { key: 'people', label: t('All people'), href: paths.organizePeople() },
-          { key: 'subscribers', label: t('Messages'), href: paths.organizeMessages(null) },
-          { key: 'offers', label: t('Offers'), href: paths.organizeOffers() },
-          { key: 'reports', label: t('Conduct reports'), href: paths.organizeReports() },
-        ],
-      },
-      {
-        name: t('Library'),
-        icon: BookOpen,
-        pages: [
-          { key: 'library', label: t('Contents'), href: paths.organizeLibrary() },
-          { key: 'suggestions', label: t('Suggestions'), href: paths.organizeSuggestions() },
-          { key: 'dead-links', label: t('Dead links'), href: paths.organizeDeadLinks(), onlyWhenActive: true },
-          { key: 'links', label: t('Broken [[links]]'), href: paths.organizeBrokenLinks(), onlyWhenActive: true },
-        ],
-      },
-      {
-        name: t('Settings'),
-        icon: Settings,
-        pages: [
-          { key: 'settings', label: t('Site'), href: paths.organizeSettings() },
-          { key: 'mail', label: t('Email'), href: paths.organizeMail() },
-          { key: 'integrations', label: t('Integrations'), href: paths.organizeIntegrations() },
-          { key: 'import', label: t('Import and export'), href: paths.organizeImport() },
-          { key: 'audit', label: t('Audit log'), href: paths.organizeAudit() },
-        ],
-      },
-    ] as const,
-)
-
-export type OrganizePageKey = ReturnType<typeof sections>[number]['pages'][number]['key']
-export type EventPageKey = 'overview' | 'guests' | 'door' | 'moderators' | 'messages' | 'notes' | 'edit'
-
-type OrganizePage = { key: string; label: string; href: string; onlyWhenActive?: true }
-
-/**
- * The navigation of the organizer area. Subpages, such as one person's page, pass their parent page as `active`, and
- * `help` if the manual has a section for them.
- */
-export function OrganizeNav({ active, help = active }: { active: OrganizePageKey; help?: HelpSubject }): ReactNode {
-  const { name, pages } = sectionOf(active)
-  return (
-    <Navigation help={help}>
-      <SectionLinks open={name}>
-        {pages.length > 1 ? <PageLinks label={name} pages={pages} active={active} /> : null}
-      </SectionLinks>
-    </Navigation>
-  )
+type Props = {
+  site: { name: string; logoUrl: string | null }
+  person: HeaderPerson
+  theme: ThemeName
+  /** The page whose section is marked. */
+  active: OrganizePageKey | null
+  help: HelpSubject
+  /** On narrow screens, this takes the place of the site's name. */
+  barLinks?: ReactNode
 }
 
-type EventNavProps = { event: { id: string; slug: string }; active: EventPageKey; edits: boolean; help?: HelpSubject }
-
-/** The navigation on an event's organizer pages. Moderators see only the pages that they may open. */
-export function EventNav({ event: { id, slug }, active, edits, help = active }: EventNavProps): ReactNode {
-  const pages = [
-    { key: 'overview', label: t('Overview'), href: paths.organizeEvent(id) },
-    { key: 'guests', label: t('Guests'), href: paths.organizeGuests(id) },
-    { key: 'door', label: t('Check-in'), href: paths.organizeDoor(id) },
-    { key: 'moderators', label: t('Roles'), href: paths.organizeModerators(id) },
-    ...(edits ? [{ key: 'messages', label: t('Emails'), href: paths.organizeMessages(id) }] : []),
-    { key: 'notes', label: t('Notes'), href: paths.organizeNotes(id) },
-    ...(edits ? [{ key: 'edit', label: t('Edit'), href: paths.organizeEdit(id) }] : []),
-    { key: 'board', label: t('Board'), href: paths.board(slug) },
-  ]
-  const links = <PageLinks label={t('This event')} pages={pages} active={active} />
-  if (!edits)
-    return (
-      <Navigation help={help === 'overview' ? 'moderators-overview' : help} className="organize-nav-moderator">
-        {links}
-      </Navigation>
-    )
+/** The navigation of Organize: a sidebar on wide screens, and a bar with one menu on narrow ones. */
+export function OrganizeNav({ site, person, theme, active, help, barLinks }: Props): ReactNode {
+  const siteName = <SiteLogoAndName {...site} href={person.organizer ? paths.organize() : paths.home()} />
+  const sections = person.organizer ? <SectionLinks active={active} /> : null
+  const account = <AccountLinks theme={theme} />
 
   return (
-    <Navigation help={help} className="organize-nav-event">
-      <SectionLinks open={sectionOf('events').name} leadsBack>
-        {links}
-      </SectionLinks>
-    </Navigation>
-  )
-}
-
-type NavigationProps = { help: HelpSubject; className?: string; children: ReactNode }
-
-/** `children`, and then Help. It opens in a new tab, so that nothing typed is lost. */
-function Navigation({ help, className, children }: NavigationProps): ReactNode {
-  return (
-    <div className="organize-side">
-      <nav aria-label={t('Organize')} className={cx('organize-nav', className)}>
-        {children}
-        <a href={helpSections[help]} target="_blank" rel="noopener" className="nav-link organize-help">
-          <Icon of={CircleHelp} size={18} />
-          {t('Help')}
-        </a>
+    <header className="organize-nav">
+      <nav aria-label={t('Organize')} className="organize-sidebar">
+        {siteName}
+        {sections}
+        <SiteAndHelpLinks help={help} />
+        <DetailsMenu summaryClass="nav-link" summary={<AccountName name={person.name} />}>
+          <div className="popup">{account}</div>
+        </DetailsMenu>
       </nav>
+      <nav aria-label={t('Organize')} className="organize-bar">
+        {barLinks ?? siteName}
+        <DetailsMenu summaryClass="nav-link" summary={<MenuIcon />}>
+          <div className="popup">
+            {sections}
+            <SiteAndHelpLinks help={help} />
+            {account}
+          </div>
+        </DetailsMenu>
+      </nav>
+    </header>
+  )
+}
+
+function SectionLinks({ active }: Pick<Props, 'active'>): ReactNode {
+  return (
+    <div className="organize-links">
+      {organizeSections().map(({ name, icon, pages: [{ href }] }) => (
+        <NavLink key={name} href={href} current={active !== null && name === sectionOf(active).name}>
+          <Icon of={icon} size={18} />
+          {name}
+        </NavLink>
+      ))}
     </div>
   )
 }
 
-type SectionLinksProps = {
-  open: string
-  /** On narrow screens, the open section's link gets an arrow that points back. */
-  leadsBack?: boolean
-  children: ReactNode
-}
-
-/** Lists the sections, with `children` below the open one. */
-function SectionLinks({ open, leadsBack = false, children }: SectionLinksProps): ReactNode {
-  return sections().map(({ name, icon, pages: [{ href }] }) => (
-    <Fragment key={name}>
-      <NavLink href={href} current={name === open}>
-        <Icon of={icon} size={18} />
-        {name === open && leadsBack ? (
-          <span className="organize-back">
-            <Icon of={ArrowLeft} />
-          </span>
-        ) : null}
-        {name}
-      </NavLink>
-      {name === open ? children : null}
-    </Fragment>
-  ))
-}
-
-type PageLinksProps = { label: string; pages: readonly OrganizePage[]; active: string }
-
-function PageLinks({ label, pages, active }: PageLinksProps): ReactNode {
+/** Help opens in a new tab, so that nothing typed is lost. */
+function SiteAndHelpLinks({ help }: Pick<Props, 'help'>): ReactNode {
   return (
-    <ul aria-label={label}>
-      {pages
-        .filter(({ key, onlyWhenActive }) => !onlyWhenActive || key === active)
-        .map(({ key, label: words, href }) => (
-          <li key={key} data-page={key}>
-            <NavLink href={href} current={key === active}>
-              {words}
-            </NavLink>
-          </li>
-        ))}
-    </ul>
+    <div className="organize-links mt-auto">
+      <NavLink href={paths.home()}>
+        <Icon of={ArrowUpRight} size={18} />
+        {t('View site')}
+      </NavLink>
+      <a href={helpSections[help]} target="_blank" rel="noopener" className="nav-link">
+        <Icon of={CircleHelp} size={18} />
+        {t('Help')}
+      </a>
+    </div>
   )
 }
 
-function sectionOf(page: OrganizePageKey) {
-  return sections().find((one) => one.pages.some(({ key }) => key === page)) ?? sections()[0]
+function AccountLinks({ theme }: Pick<Props, 'theme'>): ReactNode {
+  return (
+    <div className="organize-links">
+      <NavLink href={paths.settings()}>
+        <Icon of={User} size={18} />
+        {t('Your account')}
+      </NavLink>
+      <ForgetBrowserForm action={paths.api.signOut()}>
+        <button type="submit" className="nav-link w-full">
+          <Icon of={LogOut} size={18} />
+          {t('Sign out')}
+        </button>
+      </ForgetBrowserForm>
+      <ThemeSwitch theme={theme} />
+    </div>
+  )
+}
+
+function AccountName({ name }: { name: string }): ReactNode {
+  return (
+    <>
+      <Avatar name={name} size="small" />
+      {tRich('<hidden>Account of </hidden>{name}', {
+        hidden: <span className="sr-only" />,
+        name: (
+          <span dir="auto" className="me-auto truncate">
+            {name}
+          </span>
+        ),
+      })}
+      <Icon of={ChevronsUpDown} />
+    </>
+  )
+}
+
+function MenuIcon(): ReactNode {
+  return (
+    <>
+      <Icon of={Menu} size={22} />
+      <span className="sr-only">{t('Menu')}</span>
+    </>
+  )
 }

@@ -14,7 +14,7 @@ type PageProps = {
 /** The widths are `text` for reading, `narrow` for a form, and `organize` for the organizers’ pages. */
 export function Page({ width = 'wide', tight = false, className, children }: PageProps): ReactNode {
   const classes = cx(
-    'frame flex-1 pb-20 has-[>.organize-side]:pt-0 sm:has-[>.organize-side]:pt-1.5 min-[75rem]:has-[>.organize-side]:pt-6',
+    'frame flex-1 pb-20 in-[.organize]:pt-2 sm:in-[.organize]:pt-5',
     tight ? 'pt-2 sm:pt-6' : 'pt-10 sm:pt-14',
     width !== 'wide' && `frame-${width}`,
   )
@@ -38,20 +38,20 @@ export function PageHeader({ kicker, title, lead, actions, className }: PageHead
   return (
     <header
       className={cx(
-        'mb-8 flex flex-wrap items-end justify-between gap-x-8 gap-y-5 sm:mb-10 [.organize-side~&]:mb-5 [.organize-side~&]:gap-y-3',
+        'mb-8 flex flex-wrap items-end justify-between gap-x-8 gap-y-5 sm:mb-10 in-[.organize]:mb-4 in-[.organize]:items-center in-[.organize]:gap-y-3 sm:in-[.organize]:mb-5',
         className,
       )}
     >
       <div className="min-w-0 max-w-[44rem]">
-        {kicker ? <p className="fact mb-2 text-muted [.organize-side~header_&]:mb-0.5">{kicker}</p> : null}
+        {kicker ? <p className="fact mb-2 text-muted in-[.organize]:mb-0.5">{kicker}</p> : null}
         <h1
           dir={typeof title === 'string' ? directionOf(title) : 'auto'}
-          className="heading-tight text-display wrap-anywhere [.organize-side~header_&]:text-title"
+          className="heading-tight text-display wrap-anywhere in-[.organize]:text-title"
         >
           {title}
         </h1>
         {lead ? (
-          <p className="mt-4 text-lead text-balance text-muted [.organize-side~header_&]:mt-2 [.organize-side~header_&]:text-body max-sm:[.organize-side~header_&]:text-fine">
+          <p className="mt-4 text-lead text-balance text-muted in-[.organize]:mt-2 in-[.organize]:text-body max-sm:in-[.organize]:text-fine">
             {lead}
           </p>
         ) : null}
@@ -70,9 +70,9 @@ type SectionProps = { title: ReactNode; aside?: ReactNode; id?: string; classNam
 
 export function Section({ title, aside, id, className, children }: SectionProps): ReactNode {
   return (
-    <section id={id} className={cx('mt-12 first:mt-0 sm:mt-16 [.organize-side~&]:mt-10', className)}>
+    <section id={id} className={cx('mt-12 first:mt-0 sm:mt-16 in-[.organize]:mt-10', className)}>
       <div className="mb-5 flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
-        <h2 className="text-title [main:has(>.organize-side)_&]:text-lead">{title}</h2>
+        <h2 className="text-title in-[.organize]:text-lead">{title}</h2>
         {aside ? <div className="fact text-muted">{aside}</div> : null}
       </div>
       {children}

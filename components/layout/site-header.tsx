@@ -95,7 +95,7 @@ function HeaderBar({ name, logoUrl, children }: Omit<Props, 'person'> & { childr
   return (
     <header className="site-header">
       <div className="frame flex min-h-15 items-center justify-between gap-1 py-2 sm:min-h-18 sm:gap-3 lg:gap-8">
-        <SiteLogoAndName name={name} logoUrl={logoUrl} />
+        <SiteLogoAndName name={name} logoUrl={logoUrl} href={paths.home()} />
         {children}
       </div>
     </header>
@@ -122,14 +122,14 @@ function SearchLink({ className }: { className: string }): ReactNode {
   )
 }
 
-function SiteLogoAndName({ name, logoUrl }: { name: string; logoUrl: string | null }): ReactNode {
+export function SiteLogoAndName({ name, logoUrl, href }: Omit<Props, 'person'> & { href: string }): ReactNode {
   return (
     <Link
-      href={paths.home()}
-      className="relative flex min-h-11 min-w-0 items-center gap-2 text-ink no-underline sm:gap-3"
+      href={href}
+      className="relative flex min-h-11 min-w-0 items-center gap-2 text-ink no-underline sm:in-[.site-header]:gap-3"
     >
       <CommunityLogo url={logoUrl} className="h-9" />
-      <span dir="auto" className="heading line-clamp-2 min-w-0 text-body leading-tight sm:text-lead">
+      <span dir="auto" className="heading line-clamp-2 min-w-0 text-body leading-tight sm:in-[.site-header]:text-lead">
         {name}
       </span>
       <LinkProgress />

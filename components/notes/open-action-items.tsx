@@ -12,23 +12,17 @@ import { directionOf } from '#lib/text/unicode'
 import { formatLocalMonthAndDay } from '#lib/time/local-format'
 import { t, tIn } from '#lib/translation/t'
 
-const maxExpandedActions = 3
-
-/** Open action items from earlier events. If `checkOff` is given, each has a Done button. */
+/** Open action items from earlier events, folded. If `checkOff` is given, each has a Done button. */
 export function OpenActionItems({
   actions,
   checkOff,
-  folded = actions.length > maxExpandedActions,
-  className,
 }: {
   actions: readonly OpenAction[]
   checkOff: FormAction | null
-  folded?: boolean
-  className?: string
 }): ReactNode {
   if (actions.length === 0) return null
   return (
-    <details className={`fold min-w-0 ${className ?? ''}`} open={!folded} suppressHydrationWarning>
+    <details className="fold min-w-0" suppressHydrationWarning>
       <summary>
         {t('Open actions')} · {actions.length}
       </summary>
@@ -47,7 +41,7 @@ export function OpenActionItems({
   )
 }
 
-function ActionItemDoneForm({ action, checkOff }: { action: OpenAction; checkOff: FormAction }): ReactNode {
+export function ActionItemDoneForm({ action, checkOff }: { action: OpenAction; checkOff: FormAction }): ReactNode {
   const { failure, submit, typed } = useForm(checkOff)
   // Without JavaScript, React may give this row the result of another row's form after the list re-renders. Comparing
   // the action item's text and topic makes sure that the result belongs to this row.

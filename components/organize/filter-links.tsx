@@ -5,8 +5,8 @@ export type FilterLink = { label: string; href: string; current: boolean; count?
 
 export function FilterLinks({ label, links }: { label: string; links: readonly FilterLink[] }): ReactNode {
   return (
-    <nav aria-label={label} className="mb-6">
-      <Chips>
+    <nav aria-label={label} className="mb-6 in-[.toolbar]:mb-0">
+      <Chips className="in-[.toolbar]:gap-0">
         {links.map(({ label: words, ...link }) => (
           <Chip key={link.href} {...link}>
             {words}

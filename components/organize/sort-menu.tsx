@@ -19,20 +19,29 @@ export function SortMenu({ orders }: { orders: readonly SortOrder[] }): ReactNod
 
   return (
     <DetailsMenu summary={summary} summaryClass="chip" className="ms-auto">
-      <nav aria-label={t('Sort')} className="popup">
-        {orders.map(({ label, href, current }) => (
-          <Link
-            key={href}
-            href={href}
-            scroll={false}
-            aria-current={current ? 'true' : undefined}
-            className="popup-item justify-between gap-4"
-          >
-            {label}
-            {current ? <Icon of={Check} /> : null}
-          </Link>
-        ))}
-      </nav>
+      <div className="popup">
+        <SortLinks orders={orders} />
+      </div>
     </DetailsMenu>
+  )
+}
+
+/** The orders of a list, as items of a menu. */
+export function SortLinks({ orders }: { orders: readonly SortOrder[] }): ReactNode {
+  return (
+    <nav aria-label={t('Sort')}>
+      {orders.map(({ label, href, current }) => (
+        <Link
+          key={href}
+          href={href}
+          scroll={false}
+          aria-current={current ? 'true' : undefined}
+          className="popup-item justify-between gap-4"
+        >
+          {label}
+          {current ? <Icon of={Check} /> : null}
+        </Link>
+      ))}
+    </nav>
   )
 }

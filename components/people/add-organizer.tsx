@@ -1,6 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { type PanelState, ToolbarPanel } from '#components/organize/toolbar-panel.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { ErrorSummary } from '#components/ui/form/error-summary.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
@@ -11,12 +12,11 @@ import { NewMemberHint } from './new-member-hint.tsx'
 
 const scope = 'organizer'
 
-export function AddOrganizer({ action }: { action: FormAction }): ReactNode {
+export function AddOrganizer({ action, panel }: { action: FormAction; panel: PanelState }): ReactNode {
   const { failure, submit, field } = useForm(action, { scope })
   return (
-    <details className="fold mb-6" open={Boolean(failure)}>
-      <summary>{t('Add an organizer')}</summary>
-      <form action={submit} className="mt-4 grid max-w-[28rem] gap-5">
+    <ToolbarPanel {...panel} title={t('Add an organizer')} isOpen={panel.isOpen || failure !== null}>
+      <form action={submit} className="grid gap-5">
         <p>
           {t('Organizers see everyone’s email address, and they can change everything on this site. We’ll email them.')}
         </p>
@@ -26,14 +26,13 @@ export function AddOrganizer({ action }: { action: FormAction }): ReactNode {
         <TextInput
           {...field('name')}
           label={t('Their name')}
-          hint={t('Only if they’re new here.')}
+          hint={t('Needed unless we know it already.')}
           autoComplete="off"
-          optional
         />
         <div>
           <SubmitButton>{t('Make organizer')}</SubmitButton>
         </div>
       </form>
-    </details>
+    </ToolbarPanel>
   )
 }

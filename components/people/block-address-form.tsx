@@ -1,6 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { type PanelState, ToolbarPanel } from '#components/organize/toolbar-panel.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { ErrorSummary } from '#components/ui/form/error-summary.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
@@ -11,13 +12,12 @@ import { t } from '#lib/translation/t'
 const scope = 'block'
 
 /** For people who may sign in but have no page: they were only asked, or have an address at a listed domain. */
-export function BlockAddressForm({ action }: { action: FormAction }): ReactNode {
+export function BlockAddressForm({ action, panel }: { action: FormAction; panel: PanelState }): ReactNode {
   const { failure, submit, field } = useForm(action, { scope })
 
   return (
-    <details className="fold -mt-4 mb-6" open={Boolean(failure)}>
-      <summary>{t('Block someone who isn’t listed')}</summary>
-      <form action={submit} className="mt-4 grid max-w-[28rem] gap-5">
+    <ToolbarPanel {...panel} title={t('Block someone who isn’t listed')} isOpen={panel.isOpen || failure !== null}>
+      <form action={submit} className="grid gap-5">
         <ErrorSummary failure={failure} scope={scope} />
         <TextInput
           {...field('email')}
@@ -31,6 +31,6 @@ export function BlockAddressForm({ action }: { action: FormAction }): ReactNode 
           <SubmitButton variant="danger">{t('Block')}</SubmitButton>
         </div>
       </form>
-    </details>
+    </ToolbarPanel>
   )
 }

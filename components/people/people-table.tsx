@@ -1,18 +1,11 @@
 import type { ReactNode } from 'react'
-import { SortMenu } from '#components/organize/sort-menu.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { SubscriptionOrigin } from '#components/people/subscriptions/subscription-details.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import {
-  type ListedPerson,
-  type PeopleFilter,
-  type PeopleQuery,
-  type PeopleSort,
-  showsSubscriptions,
-} from '#domains/people/manage/view'
+import { type ListedPerson, type PeopleFilter, type PeopleQuery, showsSubscriptions } from '#domains/people/manage/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { formatNumber, withLabel } from '#lib/text/wording'
@@ -45,8 +38,6 @@ export function PeopleTable({ people, caption, listQuery, self, zone }: Props): 
   return (
     <Table
       caption={caption}
-      showCaption
-      aside={<PeopleSortMenu listQuery={listQuery} />}
       middle
       empty={
         <p className="text-muted">{search ? t('No one with that name, email address or tag.') : emptyTexts()[show]}</p>
@@ -110,13 +101,4 @@ function Came({ count }: { count: number }): ReactNode {
       <span className={count > 0 ? undefined : 'text-muted'}>{formatNumber(count)}</span>
     </OnPhone>
   )
-}
-
-function PeopleSortMenu({ listQuery: { search: q, show, sort } }: { listQuery: PeopleQuery }): ReactNode {
-  const order = (label: string, each?: PeopleSort) => ({
-    label,
-    href: paths.organizePeople({ q, show: show === 'everybody' ? '' : show, sort: each }),
-    current: each === sort,
-  })
-  return <SortMenu orders={[order(t('By name')), order(t('Newest first'), 'newest'), order(t('Came most'), 'came')]} />
 }

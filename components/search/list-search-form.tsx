@@ -1,5 +1,6 @@
+import { Search } from 'lucide'
 import type { ReactNode } from 'react'
-import { Button } from '#components/ui/button.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import { LimitedTextInput } from '#components/ui/limited-text-input.tsx'
 import { Link } from '#components/ui/link.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -27,32 +28,34 @@ export function ListSearchForm({
   all: string
 }): ReactNode {
   return (
-    <search>
-      <form method="get" action={action} className="mb-6 flex flex-wrap items-start gap-3">
-        {Object.entries(kept).map(([name, value]) => (
-          <input key={name} type="hidden" name={name} value={value} />
-        ))}
-        <div className="min-w-0 max-w-[28rem] flex-1">
+    <>
+      <search className="list-search">
+        <form method="get" action={action}>
+          {Object.entries(kept).map(([name, value]) => (
+            <input key={name} type="hidden" name={name} value={value} />
+          ))}
           <LimitedTextInput
             scope="filter"
             name="q"
             type="search"
             label={label}
+            placeholder={t('Search')}
             defaultValue={typed}
             limit={maxQueryLength}
             tooLong={searchTooLongMessage()}
             errors={filter?.problem ? [filter.problem] : undefined}
           />
-        </div>
-        <Button type="submit" variant="secondary" className="mt-7">
-          {t('Find')}
-        </Button>
-      </form>
+          <button type="submit">
+            <Icon of={Search} />
+            <span className="sr-only">{t('Find')}</span>
+          </button>
+        </form>
+      </search>
       {filter?.similar ? (
         <Notice title={t('No exact match.')} className="mb-6">
           {t('These come closest.')} <Link href={all}>{t('Show everything')}</Link>
         </Notice>
       ) : null}
-    </search>
+    </>
   )
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
-import { RowMenu } from '#components/organize/row-menu.tsx'
+import { MoreMenu } from '#components/organize/more-menu.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
@@ -55,17 +55,16 @@ export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
               </SubmitButton>
             </SingleButtonForm>
             <SingleButtonForm action={remove} fields={{ id }} className="grid gap-2">
-              <RowMenu row={truncateWebhookUrl(url)}>
+              <MoreMenu subject={truncateWebhookUrl(url)}>
                 <ConfirmButton
                   variant="secondary"
                   question={t('Remove this webhook?')}
                   text={t('It won’t hear from this site anymore. This also deletes its log.')}
                   yes={t('Remove')}
                 >
-                  {t('Remove')}
-                  <span className="sr-only">: {truncateWebhookUrl(url)}</span>
+                  {t('Remove {name}', { name: truncateWebhookUrl(url) })}
                 </ConfirmButton>
-              </RowMenu>
+              </MoreMenu>
             </SingleButtonForm>
           </div>
         </li>

@@ -11,8 +11,8 @@ export type Row = { key: string; cells: readonly ReactNode[] }
 type Props = {
   caption: string
   showCaption?: boolean
-  /** Shown beside a visible caption. */
-  aside?: ReactNode
+  /** Keeps the columns' names only for screen readers, if the cells say enough. */
+  hideHeads?: boolean
   /** Centers cells vertically, for rows that start with a picture. */
   middle?: boolean
   columns: readonly Column[]
@@ -21,7 +21,7 @@ type Props = {
 }
 
 /** On phones, a row is its first cell, the other cells in one gray line below it, and its actions beside both. */
-export function Table({ caption, showCaption = false, aside, middle = false, columns, rows, empty }: Props): ReactNode {
+export function Table({ caption, showCaption, hideHeads, middle, columns, rows, empty }: Props): ReactNode {
   if (rows.length === 0 && empty !== undefined) return empty
 
   const firstAction = columns.findLastIndex(({ hideLabel }) => !hideLabel) + 1
@@ -32,13 +32,8 @@ export function Table({ caption, showCaption = false, aside, middle = false, col
 
   return (
     <>
-      {showCaption ? (
-        <div className="mb-3 flex items-center gap-4">
-          <p className="heading min-w-0 text-lead wrap-anywhere">{caption}</p>
-          {aside}
-        </div>
-      ) : null}
-      <table aria-label={caption} className={cx('table', middle && 'table-middle')}>
+      {showCaption ? <p className="heading mb-3 text-lead wrap-anywhere">{caption}</p> : null}
+      <table aria-label={caption} className={cx('table', middle && 'table-middle', hideHeads && 'table-without-heads')}>
         <thead>
           <tr>
             {columns.map(({ label, end, hideLabel, className }) => (

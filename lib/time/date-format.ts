@@ -6,6 +6,7 @@ import {
   formatLocalDayAndTime,
   formatLocalMonth,
   formatLocalMonthAndDay,
+  formatLocalShortDay,
   formatLocalShortMonthAndDay,
   formatLocalTime,
   formatLocalTimeRange,
@@ -62,6 +63,14 @@ export function isFarAhead(at: Date, now: Date): boolean {
 
 export function formatDayWithYearIfFar(at: Date, timeZone: string, now: Date): string {
   return (isFarAhead(at, now) ? formatDay : formatUpcomingDay)(at, timeZone)
+}
+
+/** Formats a date as "Thu, Dec 10", with its year unless that is the year of `now`. */
+export function formatShortDay(at: Date, timeZone: string, now: Date): string {
+  const local = localTimeAt(at, timeZone)
+  const isThisYear = local.getUTCFullYear() === localTimeAt(now, timeZone).getUTCFullYear()
+
+  return isThisYear ? formatLocalShortDay(local) : formatLocalTimestamp(local, null)
 }
 
 /** Formats an event's time as "Thursday, December 10, 6:00 – 7:00 PM PT", or only its day if it has no time. */

@@ -74,6 +74,11 @@ export function formatLocalShortMonthAndDay(local: Date): string {
   return formatWithFixedCommas(local, { month: 'short', day: 'numeric' })
 }
 
+/** Formats a date as "Thu, Dec 10". */
+export function formatLocalShortDay(local: Date): string {
+  return formatWithFixedCommas(local, { weekday: 'short', month: 'short', day: 'numeric' })
+}
+
 /** Formats a date as "April 2026". */
 export function formatLocalMonth(local: Date): string {
   return cachedDateFormatter({ month: 'long', year: 'numeric' }).format(local)

@@ -100,7 +100,7 @@ async function takeEventPictures(page: Page, { id, seriesId }: PictureSite['next
 
   await visit(page, paths.organize())
   const toDo = page.locator('section', { has: page.getByRole('heading', { name: 'To do' }) })
-  const organize = await takePart('organize', toDo)
+  const organize = await takePart('organize', page.locator('.home-card'), toDo)
 
   await visit(page, paths.organizeSeries(seriesId))
   await openRowMenu(page.getByRole('row').nth(1))
@@ -115,7 +115,7 @@ async function takeEventPictures(page: Page, { id, seriesId }: PictureSite['next
 
   await visit(page, paths.organizeGuests(id))
   await openRowMenu(page.getByRole('row').nth(1))
-  const guests = await takePart('guests', page.getByText('Add a guest'), page.getByRole('row').nth(3))
+  const guests = await takePart('guests', page.getByRole('link', { name: 'Add a guest' }), page.getByRole('row').nth(3))
 
   await visit(page, paths.organizeMessage(id, newId()))
   const message = await takePart('message', page.getByText('Who gets it?'), button('Save and preview'))
@@ -126,15 +126,7 @@ async function takeEventPictures(page: Page, { id, seriesId }: PictureSite['next
 /** The event furthest ahead has no invitation yet. */
 async function takeInvitation(page: Page, site: OwnSite): Promise<string> {
   const [furthestAhead] = await site.rows<{ id: string }>('SELECT id FROM "Event" ORDER BY "startsAt" DESC')
-  // Send stays at the bottom of the window.
-  await page.setViewportSize({ width: narrow, height: 880 })
   await visit(page, paths.organizeAnnounce(furthestAhead?.id ?? ''))
-  const file = await takePart(
-    'invitation',
-    page.getByText(/^You’re invited: /),
-    page.getByRole('button', { name: /^Send to/ }),
-  )
-  await page.setViewportSize({ width: narrow, height: 1400 })
 
-  return file
+  return takePart('invitation', page.locator('.invitation-steps'))
 }

@@ -1,8 +1,9 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { auditSubjectLabels } from '#components/organize/audit-labels.ts'
 import { AuditTable } from '#components/organize/audit-table.tsx'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
@@ -29,8 +30,7 @@ export default async function AuditPage({ searchParams }: PageProps<'/organize/a
     current: subject === of,
   }))
   return (
-    <Page>
-      <OrganizeNav active="audit" />
+    <OrganizePage active="audit">
       <PageHeader
         title={t('Audit log')}
         lead={t('What organizers and moderators did here. We keep entries for one year.')}
@@ -46,6 +46,6 @@ export default async function AuditPage({ searchParams }: PageProps<'/organize/a
         })}
       />
       <Pager page={log.value.page} pages={pages} href={(to) => paths.organizeAudit({ of, page: to })} />
-    </Page>
+    </OrganizePage>
   )
 }

@@ -1,10 +1,11 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { forbiddenPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { forbiddenPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { EventTable } from '#components/events/overview/event-table.tsx'
 import { SeriesTable } from '#components/events/series/series-table.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { ListSearchForm } from '#components/search/list-search-form.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
@@ -38,8 +39,7 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
   const now = new Date()
   const create = <ButtonLink href={paths.organizeNewEvent()}>{t('New event')}</ButtonLink>
   return (
-    <Page>
-      <OrganizeNav active="events" />
+    <OrganizePage active="events">
       <PageHeader title={t('Events')} actions={ahead.total > 0 || filter ? create : null} />
       {filter || ahead.total + past.total > 0 ? (
         <ListSearchForm
@@ -103,7 +103,7 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
           />
         </Section>
       )}
-    </Page>
+    </OrganizePage>
   )
 }
 

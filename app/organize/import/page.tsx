@@ -1,10 +1,12 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { ExportSection } from '#components/export/export-section.tsx'
 import { ImportForm } from '#components/import/import-form.tsx'
-import { EventNav, OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { upcomingRsvpCloseOf } from '#domains/events/invitations/rules'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
@@ -28,17 +30,8 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
   const event = found.value
   const site = await currentSite()
   const { timeZone } = site
-  return (
-    <Page className="group/organize">
-      {event ? <EventNav event={event} active="guests" help="import-people" edits /> : <OrganizeNav active="import" />}
-      <PageHeader
-        title={event ? t('Import guests') : t('Import and export')}
-        lead={
-          event
-            ? t('Add people to “{title}”.', { title: event.title })
-            : t('Bring your people and your past. We send no email unless you ask, except to correct calendar invites.')
-        }
-      />
+  const form = (
+    <>
       <noscript>
         <Notice tone="warning" title={t('Turn on JavaScript to import.')} className="mb-6" />
       </noscript>
@@ -51,11 +44,28 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
         timeZone={timeZone}
         zones={[...new Set([timeZone, ...zoneOptions().map(({ value }) => value)])]}
       />
-      {event ? null : (
-        <div className="mt-12 max-w-[46rem] border-line border-b">
-          <ExportSection membersOnly={isMembersOnly(site)} />
-        </div>
-      )}
-    </Page>
+    </>
+  )
+
+  if (event)
+    return (
+      <OrganizeEventLayout event={event} activePage="guests" help="import-people">
+        <Section title={t('Import guests')}>{form}</Section>
+      </OrganizeEventLayout>
+    )
+
+  return (
+    <OrganizePage active="import" className="group/organize">
+      <PageHeader
+        title={t('Import and export')}
+        lead={t(
+          'Bring your people and your past. We send no email unless you ask, except to correct calendar invites.',
+        )}
+      />
+      {form}
+      <div className="mt-12 max-w-[46rem] border-line border-b">
+        <ExportSection membersOnly={isMembersOnly(site)} />
+      </div>
+    </OrganizePage>
   )
 }

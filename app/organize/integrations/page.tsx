@@ -1,8 +1,9 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { TokenForm } from '#components/people/access-tokens/token-form.tsx'
 import { TokenTable } from '#components/people/access-tokens/token-table.tsx'
@@ -30,8 +31,7 @@ export default async function IntegrationsPage({
   const { webhooks, deliveries } = loaded.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
-    <Page className="group/organize">
-      <OrganizeNav active="integrations" />
+    <OrganizePage active="integrations" className="group/organize">
       <SuccessNotice done={(await searchParams).done} />
       <PageHeader title={t('Integrations')} lead={t('Connect other programs to this site.')} />
       <Section title={t('Access tokens')} id="tokens">
@@ -62,6 +62,6 @@ export default async function IntegrationsPage({
           </div>
         ) : null}
       </Section>
-    </Page>
+    </OrganizePage>
   )
 }

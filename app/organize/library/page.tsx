@@ -1,8 +1,9 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { forbiddenPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { forbiddenPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { SortMenu } from '#components/organize/sort-menu.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { ActiveLibraryFilters, sortMenuOf, typeMenuOf } from '#components/resources/library-filter.tsx'
@@ -47,8 +48,7 @@ export default async function OrganizeLibraryPage({
     getBrokenLinks(actor),
   ])
   return (
-    <Page className="group/organize">
-      <OrganizeNav active="library" />
+    <OrganizePage active="library" className="group/organize">
       <SuccessNotice done={asked.done} />
       <PageHeader
         title={t('Library')}
@@ -83,7 +83,7 @@ export default async function OrganizeLibraryPage({
         </p>
       )}
       <Pager page={library.page} pages={library.pages} href={(page) => href({ ...listQuery, page })} />
-    </Page>
+    </OrganizePage>
   )
 }
 

@@ -1,8 +1,9 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { BrokenLinkTable } from '#components/resources/broken-link-table.tsx'
 import { getBrokenLinks } from '#domains/resources/mentions/queries'
 import { paths } from '#lib/paths'
@@ -16,8 +17,7 @@ export default async function BrokenLinksPage(): Promise<ReactNode> {
   if (!broken.ok) return refusedPage(broken.failure)
   const { links, hasMore } = broken.value
   return (
-    <Page>
-      <OrganizeNav active="links" />
+    <OrganizePage active="links">
       <PageHeader
         title={t('Broken [[links]]')}
         lead={t(
@@ -30,6 +30,6 @@ export default async function BrokenLinksPage(): Promise<ReactNode> {
           {t('These are the latest {count}. Fix some to see more.', { count: links.length })}
         </p>
       ) : null}
-    </Page>
+    </OrganizePage>
   )
 }

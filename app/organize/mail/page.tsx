@@ -1,10 +1,11 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
 import { saveLimit } from '#app/organize/mail-limit-actions'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { DailyLimitSection } from '#components/mail/daily-limit-section.tsx'
 import { FailedMails, ResendAllButton } from '#components/mail/failed-mails.tsx'
 import { InboundMailStatus } from '#components/mail/inbound-mail-status.tsx'
@@ -51,8 +52,7 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
   ])
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
-    <Page>
-      <OrganizeNav active="mail" />
+    <OrganizePage active="mail">
       <PageHeader title={t('Email')} />
       <SuccessNotice done={query.done} />
       <RetryingMailsNotice held={held.ok ? held.value : []} tryNow={tryNow} />
@@ -95,7 +95,7 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
           <MailCountsTable counts={counts.value} />
         </Section>
       ) : null}
-    </Page>
+    </OrganizePage>
   )
 }
 

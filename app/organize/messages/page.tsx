@@ -1,9 +1,10 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { forbiddenPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { forbiddenPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { MessageList } from '#components/events/messages/message-list.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { getMessages } from '#domains/events/messages/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import { isOrganizer } from '#lib/auth/actor'
@@ -21,10 +22,9 @@ export default async function SubscriberMessagesPage(): Promise<ReactNode> {
   if (!isOrganizer(actor)) return forbiddenPage(t('Only organizers can email subscribers.'))
   const [{ timeZone }, messages] = await Promise.all([currentSite(), getMessages(actor, null)])
   return (
-    <Page>
-      <OrganizeNav active="subscribers" />
+    <OrganizePage active="subscribers">
       <PageHeader title={t('Messages to subscribers')} lead={t('For news that isn’t about one event.')} />
-      <MessageList eventId={null} timeZone={timeZone} messages={messages} nextId={newId()} />
-    </Page>
+      <MessageList timeZone={timeZone} messages={messages} nextId={newId()} />
+    </OrganizePage>
   )
 }

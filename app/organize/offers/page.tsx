@@ -1,8 +1,9 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { OfferFilter } from '#components/people/offers/offer-filter.tsx'
 import { NextOfferStateButton } from '#components/people/offers/offer-state.tsx'
@@ -31,8 +32,7 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
   // The list's filter and page number. Forms submit them as hidden fields, so that the action returns to the same view.
   const shown = Object.fromEntries(new URL(paths.organizeOffers(listQuery), 'http://here').searchParams)
   return (
-    <Page className="group/organize">
-      <OrganizeNav active="offers" />
+    <OrganizePage active="offers" className="group/organize">
       <SuccessNotice done={asked.done} />
       <PageHeader title={t('Offers')} lead={t('People who’d like to volunteer, speak, learn, or lend a room.')} />
       <OfferFilter listQuery={listQuery} counts={counts} now={new Date()} />
@@ -57,6 +57,6 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
           {t('Unconfirmed offers expire after 7 days.')}
         </p>
       ) : null}
-    </Page>
+    </OrganizePage>
   )
 }

@@ -1,24 +1,23 @@
+import { Plus } from 'lucide'
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { AddOrganizer } from '#components/people/add-organizer.tsx'
 import { BlockAddressForm } from '#components/people/block-address-form.tsx'
+import { PeopleMenu } from '#components/people/people-menu.tsx'
 import { PeopleTable } from '#components/people/people-table.tsx'
 import { UnconfirmedSubscribers } from '#components/people/subscriptions/unconfirmed-subscribers.tsx'
-import { PeopleSearch } from '#components/search/people-search.tsx'
+import { PeopleToolbar } from '#components/search/people-toolbar.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Pager } from '#components/ui/form/pager.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import { getPeople } from '#domains/organize/queries-people'
 import { peopleQuery } from '#domains/people/manage/schema'
-import {
-  type PeoplePage as Found,
-  type PeopleFilter,
-  type PeopleQuery,
-  showsSubscriptions,
-} from '#domains/people/manage/view'
+import type { PeoplePage as Found, PeopleFilter, PeopleQuery } from '#domains/people/manage/view'
 import { getUnconfirmedImportedPeople } from '#domains/people/subscriptions/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
@@ -39,50 +38,36 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   if (!people.ok) return refusedPage(people.failure)
   const site = await currentSite()
   const { counts, unconfirmed, page, pages } = people.value
+  const askedToSubscribe = await getUnconfirmedImportedPeople(actor, q)
+  const membersOnly = isMembersOnly(site)
+  const panel = (name: string) => ({ isOpen: asked.open === name, closeHref: href(page) })
+
   return (
-    <Page className="group/organize">
-      <OrganizeNav active="people" />
+    <OrganizePage active="people" className="group/organize">
       <SuccessNotice done={asked.done} />
-      <PageHeader
-        title={t('People')}
-        actions={
-          <>
-            <ButtonLink href={paths.organizeAddPerson()} size="small">
-              {t('Add someone')}
-            </ButtonLink>
-            <ButtonLink href={paths.organizeImport()} variant="secondary" size="small">
-              {t('Import subscribers')}
-            </ButtonLink>
-          </>
-        }
-      />
-      <AddOrganizer key={String(asked.at)} action={add} />
-      {isMembersOnly(site) ? <BlockAddressForm action={block} /> : null}
-      <PeopleSearch
+      <PageHeader title={t('People')} />
+      <PeopleToolbar
         listQuery={listQuery}
         typed={typedSearchText.parse(asked.q)}
         similar={people.value.similar}
         counts={counts}
-      />
+        hasUnconfirmed={askedToSubscribe.count + unconfirmed > 0}
+      >
+        <ButtonLink href={paths.organizeAddPerson()} variant="secondary" size="small">
+          <Icon of={Plus} />
+          {t('Add someone')}
+        </ButtonLink>
+        <PeopleMenu listQuery={listQuery} counts={counts} membersOnly={membersOnly} />
+      </PeopleToolbar>
+      <AddOrganizer key={String(asked.at)} action={add} panel={panel('organizer')} />
+      {membersOnly ? <BlockAddressForm action={block} panel={panel('block')} /> : null}
       {show === 'subscribers' || q ? (
         <UnconfirmedSubscribers
-          asked={await getUnconfirmedImportedPeople(actor, q)}
+          asked={askedToSubscribe}
           fromForms={q ? 0 : unconfirmed}
-          withdraw={isMembersOnly(site) ? withdraw : null}
+          withdraw={membersOnly ? withdraw : null}
         />
       ) : null}
-      <p className="mb-4 flex flex-wrap gap-3 empty:hidden">
-        {show === 'subscribers' && counts.subscribers > 0 ? (
-          <ButtonLink href={paths.organizeMessages(null)} variant="secondary" size="small">
-            {t('Write to subscribers')}
-          </ButtonLink>
-        ) : null}
-        {showsSubscriptions(show) && counts.subscribers + counts.unsubscribed > 0 ? (
-          <ButtonLink href={paths.api.subscriptions()} plain variant="secondary" size="small">
-            {t('Download CSV')}
-          </ButtonLink>
-        ) : null}
-      </p>
       <PeopleTable
         listQuery={listQuery}
         people={people.value.people}
@@ -91,7 +76,7 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
         zone={actor.timeZone ?? site.timeZone}
       />
       <Pager page={page} pages={pages} href={href} />
-    </Page>
+    </OrganizePage>
   )
 }
 

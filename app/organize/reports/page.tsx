@@ -1,8 +1,9 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { IncidentReportCard } from '#components/people/reports/incident-report-card.tsx'
@@ -24,8 +25,7 @@ export default async function ReportsPage({ searchParams }: PageProps<'/organize
   if (!reports.ok) return refusedPage(reports.failure)
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
-    <Page className="group/organize">
-      <OrganizeNav active="reports" />
+    <OrganizePage active="reports" className="group/organize">
       <SuccessNotice done={asked.done} />
       <PageHeader
         title={t('Conduct reports')}
@@ -47,6 +47,6 @@ export default async function ReportsPage({ searchParams }: PageProps<'/organize
         </div>
       )}
       <Pager page={reports.value.page} pages={reports.value.pages} href={(page) => paths.organizeReports({ page })} />
-    </Page>
+    </OrganizePage>
   )
 }

@@ -1,10 +1,11 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { forbiddenPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { forbiddenPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { EmbedSnippetsSection } from '#components/events/embed-snippets-section.tsx'
 import { BackupSection } from '#components/health/backup-section.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { SettingsForm } from '#components/site/settings-form.tsx'
 import { settingsFormValuesOf } from '#components/site/settings-form-values.ts'
 import { FlashMessage } from '#components/ui/flash-message.tsx'
@@ -40,8 +41,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
   const confirmation = typeof done === 'string' && Object.hasOwn(confirmations(), done) ? confirmations()[done] : null
   const since = String(at)
   return (
-    <Page>
-      <OrganizeNav active="settings" />
+    <OrganizePage active="settings">
       {confirmation ? <FlashMessage key={since} title={confirmation} className="mb-8" /> : null}
       <PageHeader title={t('Site settings')} />
       <SettingsForm
@@ -58,6 +58,6 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
         {isMembersOnly(site) ? null : <EmbedSnippetsSection name={site.name} siteUrl={env().siteUrl} />}
         <BackupSection {...backups} zone={site.timeZone} />
       </div>
-    </Page>
+    </OrganizePage>
   )
 }

@@ -110,7 +110,7 @@ export function EventFormLayout({ fields, extras, draft, when, options, children
             <ShuffleCoverButton cover={extras.coverSpec} fields={fields} />
           ) : (
             <p className="text-fine text-muted">
-              {t('Without a cover, each event gets a café table of its own. You can shuffle it under Edit.')}
+              {t('Without a cover, each event gets a café table of its own. You can shuffle it under Edit event.')}
             </p>
           )}
         </PictureFields>

@@ -9,5 +9,5 @@ export function AttendanceLine({ withRsvp, total, past }: Props): ReactNode {
   if (total === null) return null
 
   const counts = t('{count} with an RSVP, {total} in all', { count: withRsvp, total })
-  return <p className="mb-4 font-semibold">{withLabel(past ? t('Came') : t('Here'), counts)}</p>
+  return <p className="mt-6 font-semibold">{withLabel(past ? t('Came') : t('Here'), counts)}</p>
 }

@@ -1,6 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { type PanelState, ToolbarPanel } from '#components/organize/toolbar-panel.tsx'
 import { NewMemberHint } from '#components/people/new-member-hint.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
@@ -17,14 +18,14 @@ type AddGuestFormProps = {
   eventId: string
   /** Whether the event has separate seats in person and online. */
   separate: boolean
+  panel: PanelState
 }
 
-export function AddGuestForm({ action, eventId, separate }: AddGuestFormProps): ReactNode {
+export function AddGuestForm({ action, eventId, separate, panel }: AddGuestFormProps): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'guest' })
   return (
-    <details className="fold mb-2 sm:mb-4" open={Boolean(failure)} suppressHydrationWarning>
-      <summary>{t('Add a guest')}</summary>
-      <form action={submit} className="mt-2 mb-6 grid max-w-[28rem] gap-4">
+    <ToolbarPanel {...panel} title={t('Add a guest')} isOpen={panel.isOpen || failure !== null}>
+      <form action={submit} className="grid gap-4">
         <ErrorSummary failure={failure} scope="guest" />
         <input type="hidden" name="id" value={eventId} />
         <TextInput {...field('name')} label={t('Name')} autoComplete="off" required />
@@ -44,10 +45,10 @@ export function AddGuestForm({ action, eventId, separate }: AddGuestFormProps): 
           </Select>
         ) : null}
         <div>
-          <SubmitButton variant="secondary">{t('Add guest')}</SubmitButton>
+          <SubmitButton>{t('Add guest')}</SubmitButton>
         </div>
       </form>
-    </details>
+    </ToolbarPanel>
   )
 }
 

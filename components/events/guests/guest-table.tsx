@@ -1,7 +1,5 @@
 import type { ReactNode } from 'react'
-import { RowMenu } from '#components/organize/row-menu.tsx'
-import { SortMenu } from '#components/organize/sort-menu.tsx'
-import { Timestamp } from '#components/organize/timestamp.tsx'
+import { MoreMenu } from '#components/organize/more-menu.tsx'
 import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -15,18 +13,16 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import {
   type GuestListFilter,
   type GuestListOptions,
-  type GuestSort,
   type GuestsPage,
   guestDisplayName,
-  guestSorts,
   guestStateLabels,
   type ManagedGuest,
 } from '#domains/events/guests/view'
 import { isActiveRsvp, isEndedByOrganizer, isOnWaitlist } from '#domains/events/rules-guest-state'
 import { hasRoomFor, type SeatPlan } from '#domains/events/seats-and-waitlist/rules'
-import { peopleCountText } from '#domains/events/seats-and-waitlist/view'
 import { modeNames } from '#domains/events/view'
 import { paths } from '#lib/paths'
+import { formatShortMonthAndDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
 type GuestTableProps = {
@@ -60,8 +56,7 @@ export function GuestTable({
     <Table
       caption={guestTableCaption(found, listQuery)}
       middle
-      showCaption
-      aside={<GuestSortMenu eventId={eventId} listQuery={listQuery} />}
+      hideHeads
       empty={<p className="text-muted">{q ? t('No guest found. Try a part of the name.') : t('No one here.')}</p>}
       columns={[
         { label: t('Name'), className: 'md:min-w-40' },
@@ -95,7 +90,7 @@ export function GuestTable({
           </WithAvatar>,
           ...(addresses
             ? [
-                <span key="email" className="wrap-anywhere sm:inline-block lg:min-w-[12rem]">
+                <span key="email" className="text-muted wrap-anywhere sm:inline-block lg:min-w-[12rem]">
                   {guest.email}
                 </span>,
               ]
@@ -111,7 +106,7 @@ export function GuestTable({
             : []),
           ...(hasPlusOnes ? [<PlusOnes key="brings" count={guest.plusOnes} />] : []),
           <OnPhone key="asked" words={null}>
-            <Timestamp at={guest.askedAt} zone={zone} />
+            <span className="fact whitespace-nowrap text-muted">{formatShortMonthAndDay(guest.askedAt, zone)}</span>
           </OnPhone>,
           !isActiveRsvp(guest.state) ? null : (
             <span key="change" className="flex flex-wrap items-center justify-end gap-2">
@@ -144,18 +139,20 @@ function GuestName({ guest, isLink }: { guest: ManagedGuest; isLink: boolean }):
 /** Decline is one of two usual answers to a request, so it isn't in the menu. */
 function RemoveGuestLink({ guest, href }: { guest: ManagedGuest; href: string }): ReactNode {
   const name = guestDisplayName(guest)
-  const isRequest = guest.state === 'to-approve'
-  const link = (
-    <ButtonLink href={href} variant="secondary" size={isRequest ? 'small' : 'medium'}>
-      {isRequest ? t('Decline') : t('Remove')}
-      <span className="sr-only">
-        {' '}
-        <bdi>{name}</bdi>
-      </span>
-    </ButtonLink>
-  )
+  if (guest.state === 'to-approve')
+    return (
+      <ButtonLink href={href} variant="secondary" size="small">
+        {tRich('Decline <hidden>{name}</hidden>', { name, hidden: <span className="sr-only" /> })}
+      </ButtonLink>
+    )
 
-  return isRequest ? link : <RowMenu row={name}>{link}</RowMenu>
+  return (
+    <MoreMenu subject={name}>
+      <ButtonLink href={href} variant="secondary">
+        <span>{tRich('Remove {name}', { name: <bdi>{name}</bdi> })}</span>
+      </ButtonLink>
+    </MoreMenu>
+  )
 }
 
 type GiveSeatProps = Pick<GuestTableProps, 'eventId' | 'pools'> & { action: FormAction; guest: ManagedGuest }
@@ -197,24 +194,10 @@ function GiveSeatForm({ action, eventId, guest, pools }: GiveSeatProps): ReactNo
   )
 }
 
-function GuestSortMenu({
-  eventId,
-  listQuery: { search: q, show, sort },
-}: Pick<GuestTableProps, 'eventId' | 'listQuery'>): ReactNode {
-  const labels: Record<GuestSort, string> = { order: t('By status'), name: t('By name'), latest: t('Newest first') }
-  const orders = guestSorts.map((each) => ({
-    label: labels[each],
-    href: paths.organizeGuests(eventId, { q, show: show === 'all' ? '' : show, sort: each === 'order' ? '' : each }),
-    current: each === sort,
-  }))
-  return <SortMenu orders={orders} />
-}
-
 function PlusOnes({ count }: { count: number }): ReactNode {
   if (count === 0) return null
 
-  const words = t('brings {count, plural, one {# person} other {# people}}', { count })
-  return <OnPhone words={words}>{peopleCountText(count)}</OnPhone>
+  return t('brings {count, plural, one {# person} other {# people}}', { count })
 }
 
 type GuestStatusProps = {

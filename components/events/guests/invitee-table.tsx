@@ -18,7 +18,7 @@ export function InviteeTable({ answer, invitees: { people, found: count }, searc
           ? t('{count, plural, one {# person} other {# people}} with “{search}”', { count, search })
           : t('{count, plural, one {# person} other {# people}}', { count })
       }
-      showCaption
+      hideHeads
       middle
       empty={<p className="text-muted">{search ? t('No guest found. Try a part of the name.') : t('No one here.')}</p>}
       columns={[{ label: t('Name') }, { label: t('Email') }, { label: t('Status') }]}
@@ -28,7 +28,7 @@ export function InviteeTable({ answer, invitees: { people, found: count }, searc
           <WithAvatar key="name" name={name ?? ''}>
             <bdi>{name ?? t('No name yet')}</bdi>
           </WithAvatar>,
-          <span key="email" className="wrap-anywhere">
+          <span key="email" className="text-muted wrap-anywhere">
             {email}
           </span>,
           <OnPhone key="status" words={hasRsvp ? t('Canceled') : null}>

@@ -2,6 +2,11 @@ import type { AnnouncementState } from '#domains/events/invitations/queries'
 import { formatDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
+/** Whether the invitation waits for an organizer to send it. */
+export function isSentByHand(announcement: AnnouncementState): boolean {
+  return announcement.state === 'open' && announcement.recipients > 0 && !announcement.sendsAt && !announcement.held
+}
+
 export function announcementStatusText(announcement: AnnouncementState, timeZone: string): string {
   if (announcement.state === 'closed') return announcement.reason
   if (announcement.state === 'sent') return sentStatusText(announcement)
@@ -13,7 +18,7 @@ export function announcementStatusText(announcement: AnnouncementState, timeZone
     : t('We’ll invite subscribers in a few minutes.')
 }
 
-export function sentStatusText({ finished, mailed, waiting, failed }: AnnouncementState & { state: 'sent' }): string {
+function sentStatusText({ finished, mailed, waiting, failed }: AnnouncementState & { state: 'sent' }): string {
   if (!finished) return t('We’re emailing subscribers now.')
   if (mailed === 0) return t('This site hasn’t emailed anyone about this event.')
 

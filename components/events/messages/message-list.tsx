@@ -11,18 +11,17 @@ import { t } from '#lib/translation/t'
 import { messageStateLabels } from './message-labels.ts'
 
 type Props = {
-  eventId: string | null
   timeZone: string
   messages: readonly ListedMessage[]
   /** The id that a new message will get. */
   nextId: string
 }
 
-/** Lists an event's messages, or those to subscribers if `eventId` is null, with a link to write a new one. */
-export function MessageList({ eventId, timeZone, messages, nextId }: Props): ReactNode {
+/** Lists the messages to subscribers, with a link to write a new one. */
+export function MessageList({ timeZone, messages, nextId }: Props): ReactNode {
   return (
     <div className="grid justify-items-start gap-6">
-      <ButtonLink href={paths.organizeMessage(eventId, nextId)}>{t('Write a message')}</ButtonLink>
+      <ButtonLink href={paths.organizeMessage(null, nextId)}>{t('Write a message')}</ButtonLink>
       <Table
         caption={t('Messages, latest first')}
         empty={null}
@@ -35,7 +34,7 @@ export function MessageList({ eventId, timeZone, messages, nextId }: Props): Rea
         rows={messages.map(({ id, subject, state, at, mailed }) => ({
           key: id,
           cells: [
-            <TextLink key="subject" href={paths.organizeMessage(eventId, id)}>
+            <TextLink key="subject" href={paths.organizeMessage(null, id)}>
               <bdi>{subject}</bdi>
             </TextLink>,
             <Badge key="state" tone={state === 'sent' ? 'yes' : 'quiet'}>

@@ -5,7 +5,6 @@ import { answerModeratorOfferLabel, findModeratorsLabel } from '#components/even
 import { StillMeetingNotice } from '#components/events/series/still-meeting.tsx'
 import { DailyCopyReminder } from '#components/health/daily-copy-reminder.tsx'
 import { FailedHealthChecks } from '#components/health/failed-health-checks.tsx'
-import { Card } from '#components/ui/card.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -31,7 +30,7 @@ const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: st
     paths.organizeNotes(id),
   ],
   'send-topics': (count, id) => [sendTopicsLabel(count), paths.organizeSendTopics(id)],
-  'accept-topics': (count, id) => [acceptTopicsLabel(count), paths.organizeAnnounce(id)],
+  'accept-topics': (count, id) => [acceptTopicsLabel(count), paths.organizeNewTopics(id)],
   offers: (count) => [t('Answer {count, plural, one {# offer} other {# offers}}', { count }), paths.organizeOffers()],
   reports: (count) => [
     t('Handle {count, plural, one {# report} other {# reports}}', { count }),
@@ -72,10 +71,11 @@ type Props = {
   toDos: readonly ToDo[]
   /** How many suggestions for the library await review. */
   suggestions: number
-  children: ReactNode
+  /** List items for the open actions from earlier events' notes. */
+  actionItems: readonly ReactNode[]
 }
 
-/** The organizers' to-do list. `children` lists the open action items from earlier events' notes. */
+/** The organizers' to-do list. */
 export function ToDoList({
   problems,
   lacksDailyCopy,
@@ -83,7 +83,7 @@ export function ToDoList({
   answerStillMeeting,
   toDos,
   suggestions,
-  children,
+  actionItems,
 }: Props): ReactNode {
   const rows = toDos.map((toDo) => [...links[toDo.kind](toDo.count, toDo.eventId ?? ''), eventNameOf(toDo)] as const)
   if (suggestions > 0)
@@ -92,18 +92,21 @@ export function ToDoList({
       paths.organizeSuggestions(),
       null,
     ])
+  const hasRows = rows.length + actionItems.length > 0
+  const hasNotices = lacksDailyCopy || problems.length + quietSeries.length > 0
+
   return (
-    <Card as="section" className="mb-5">
-      <h2 className="mb-1 text-lead">{t('To do')}</h2>
+    <section className="mt-6 sm:mt-10">
+      <h2 className="mb-2 text-lead">{t('To do')}</h2>
       <FailedHealthChecks problems={problems} />
       {quietSeries.map((series) => (
         <StillMeetingNotice key={series.id} series={series} answer={answerStillMeeting} />
       ))}
-      {rows.length > 0 ? (
-        <ul className="divide-y divide-line">
+      {hasRows ? (
+        <ul className="divide-y divide-line border-line border-y">
           {rows.map(([words, href, eventName]) => (
             <li key={words + href}>
-              <TextLink href={href} className="title-link flex items-center justify-between gap-4 py-2.5">
+              <TextLink href={href} className="title-link flex items-center justify-between gap-4 py-3">
                 <span className="min-w-0 font-semibold wrap-anywhere">
                   {words}
                   {eventName}
@@ -112,12 +115,11 @@ export function ToDoList({
               </TextLink>
             </li>
           ))}
+          {actionItems}
         </ul>
-      ) : children || lacksDailyCopy || problems.length + quietSeries.length > 0 ? null : (
-        <p className="text-muted">{t('You’re all caught up.')}</p>
-      )}
+      ) : null}
+      {hasRows || hasNotices ? null : <p className="text-muted">{t('You’re all caught up.')}</p>}
       {lacksDailyCopy ? <DailyCopyReminder /> : null}
-      {children}
-    </Card>
+    </section>
   )
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { RowMenu } from '#components/organize/row-menu.tsx'
+import { MoreMenu } from '#components/organize/more-menu.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
@@ -195,15 +195,17 @@ function RemoveRoleButton({ action, fields, name, duty, waits = false }: RemoveR
       }
       yes={yes}
     >
-      {waits
-        ? tRich('Decline <hidden>{name}</hidden>', { name, hidden })
-        : tRich('Remove <hidden>{name}</hidden>', { name, hidden })}
+      {waits ? (
+        tRich('Decline <hidden>{name}</hidden>', { name, hidden })
+      ) : (
+        <span>{tRich('Remove {name}', { name: <bdi>{name}</bdi> })}</span>
+      )}
     </ConfirmButton>
   )
 
   return (
     <SingleButtonForm action={action} fields={fields} className="ms-auto grid justify-items-end gap-2">
-      {waits ? button : <RowMenu row={name}>{button}</RowMenu>}
+      {waits ? button : <MoreMenu subject={name}>{button}</MoreMenu>}
     </SingleButtonForm>
   )
 }

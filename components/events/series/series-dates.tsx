@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
 import { ModerationCell } from '#components/events/roles/moderation.tsx'
-import { RowMenu } from '#components/organize/row-menu.tsx'
+import { MoreMenu } from '#components/organize/more-menu.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -17,6 +17,7 @@ import { isMeetingTime } from '#domains/events/rules-meeting-time'
 import type { SeriesDate } from '#domains/events/series/view'
 import { paths } from '#lib/paths'
 import { formatDay, formatMonthAndDay } from '#lib/time/date-format'
+import { formatDayBeside } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 
 type SeriesDatesProps = {
@@ -144,26 +145,28 @@ function DateAction({
   if (event?.status === 'cancelled') return null
 
   const day = formatDay(new Date(`${date}T12:00:00Z`), 'UTC')
-  const hiddenDay = <span className="sr-only"> {day}</span>
+  const shortDay = formatDayBeside(date, new Date().toISOString())
   if (event?.begun)
     return event.status === 'published' ? (
-      <RowMenu row={day}>
+      <MoreMenu subject={day}>
         <ButtonLink href={paths.organizeCancel(event.id)} variant="secondary">
-          {t('Cancel event')}
-          {hiddenDay}
+          {t('Cancel the event on {day}', { day: shortDay })}
         </ButtonLink>
-      </RowMenu>
+      </MoreMenu>
     ) : null
 
-  const button = (
-    <SubmitButton variant="secondary" size={event ? 'medium' : 'small'}>
-      {event ? t('Skip') : t('Restore')}
-      {hiddenDay}
-    </SubmitButton>
-  )
   return (
     <SingleButtonForm action={event ? skip : restore} fields={{ id: seriesId, date }}>
-      {event ? <RowMenu row={day}>{button}</RowMenu> : button}
+      {event ? (
+        <MoreMenu subject={day}>
+          <SubmitButton variant="secondary">{t('Skip {day}', { day: shortDay })}</SubmitButton>
+        </MoreMenu>
+      ) : (
+        <SubmitButton variant="secondary" size="small">
+          {t('Restore')}
+          <span className="sr-only"> {day}</span>
+        </SubmitButton>
+      )}
     </SingleButtonForm>
   )
 }

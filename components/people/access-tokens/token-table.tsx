@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react'
-import { RowMenu } from '#components/organize/row-menu.tsx'
+import { MoreMenu } from '#components/organize/more-menu.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import type { TokenView } from '#domains/people/account/schema-access-tokens'
 import { withLabel } from '#lib/text/wording'
@@ -46,17 +47,16 @@ export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
             {usedAt ? <Timestamp at={usedAt} zone={zone} /> : t('Never')}
           </OnPhone>,
           <SingleButtonForm key="revoke" action={revoke} fields={{ id }} className="grid justify-items-end gap-2">
-            <RowMenu row={name}>
+            <MoreMenu subject={name}>
               <ConfirmButton
                 variant="secondary"
                 question={t('Revoke this token?')}
                 text={t('Programs that use “{name}” stop working right away.', { name })}
                 yes={t('Revoke')}
               >
-                {t('Revoke')}
-                <span className="sr-only">: {name}</span>
+                <span>{tRich('Revoke {name}', { name: <bdi>{name}</bdi> })}</span>
               </ConfirmButton>
-            </RowMenu>
+            </MoreMenu>
           </SingleButtonForm>,
         ],
       }))}

@@ -422,7 +422,7 @@ async function publishNotes() {
   await press(phone, 'Send now')
   await expectToRead(phone, 'The emails are on their way.')
 
-  await press(phone, 'Back to the event')
+  await press(phone, 'Overview')
   await tally.expectOnPage(olga, phone, 'came')
   await keepScreen(phone, '31 moderator in Overview')
 

@@ -9,7 +9,7 @@ import { choosePhase } from '#tests/e2e/support/board-page'
 import { expectSeatSaved, guestWords } from '#tests/support/browser/guest'
 import type { Clock } from '#tests/support/sites/clock'
 import type { OwnSite } from '#tests/support/sites/own-site'
-import { awaitMail, mailsTo, unfold } from '#tests/support/sites/site'
+import { awaitMail, mailsTo, openPageMenu, unfold } from '#tests/support/sites/site'
 
 // An online evening behind the sign-in. Members follow emails and visible buttons. Its texts have one word that a stranger
 // must never read.
@@ -144,7 +144,7 @@ async function invite() {
   await askAndTakeBack('typo@example.org')
 
   await laptop.goto(overview)
-  await press(laptop, 'Invite 1 subscriber')
+  await press(laptop, 'Write the invitation')
   await press(laptop, 'Send to 1 subscriber')
 }
 
@@ -349,7 +349,8 @@ async function block() {
   expect(await site.rows('SELECT email FROM "Person" WHERE "removedAt" IS NOT NULL')).toEqual([{ email }])
 
   await phone.goto('/organize/people')
-  await unfold(phone, 'Block someone who isn’t listed')
+  await openPageMenu(phone)
+  await press(phone, 'Block someone who isn’t listed')
   await phone.getByLabel('Address to block').fill('kim@team.example.org')
   await keepScreen(phone, 'block an address')
   await press(phone, 'Block')

@@ -361,7 +361,7 @@ async function readThanks() {
     await Promise.all([guest.phone.waitForResponse(/\/api\/feedback\//), press(guest.phone, '4 of 5')])
     tally.ratings.set(guest, 4)
   }
-  await press(olga.laptop, 'Back to the event')
+  await press(olga.laptop, 'Overview')
   await tally.expectOnPage(olga, olga.laptop, 'subscribers', 'seats', 'came', 'ratings', 'averageRating')
 
   await press(olga.laptop, 'Guests')

@@ -6,8 +6,8 @@ const votesEach = 3
 
 /** How pages and emails word each number. */
 const wordings = {
-  subscribers: /(\d+) subscribers|^invited\n(\d+)|(\d+) invited/gm,
-  seats: /(\d+) RSVPs|had a seat\s+(\d+)/gi,
+  subscribers: /(\d+) subscribers|(\d+) invited/g,
+  seats: /(\d+) RSVPs|(\d+) had a seat|Had a seat\s+(\d+)/g,
   going: /(\d+) (?:people |person )?going/g,
   here: /(\d+) here|People on this board:\s+(\d+)/g,
   came: /(\d+) (?:people |person )?came|^(?:came|On the board)\n(\d+)$|(\d+) in all/gm,
@@ -16,7 +16,7 @@ const wordings = {
   doneVoting: /(\d+ of \d+) done/g,
   thumbs: /(\d+ of \d+) voted/g,
   ratings: /(\d+) ratings? so far|from (\d+) ratings|out of 5 by (\d+)/g,
-  averageRating: /Rated ([\d.]+) out of 5|from \d+ ratings\s+([\d.]+)/g,
+  averageRating: /Rated ([\d.]+) out of 5|([\d.]+) from \d+ ratings/g,
 }
 export type Kind = keyof typeof wordings
 

@@ -237,7 +237,7 @@ async function startOver() {
   await tour.press(organizer, 'Save and unpublish')
   await expectToRead(organizer, 'Unpublished.')
 
-  await tour.press(organizer, 'Open the board')
+  await tour.press(organizer, 'Board')
   await tour.press(organizer, 'Start over…')
   await expect(dialog).toContainText('Topics and votes stay. Notes go.')
   await expect(dialog).toContainText('We’ll delete 4 notes by 3 people. This can’t be undone.')

@@ -146,6 +146,12 @@ test('a young community’s site speaks with its own words', async ({ evening })
   await test.step('three people vote on two topics, and answer for the first', () => meetAsThree(three))
   await test.step('Olga shuts her laptop, and has the draft next morning', () => forgetToClose(three))
   await test.step('she reopens the board, and closes it on the page of the notes', () => closeOnNotesPage(three))
+  await test.step('Home leads her to the next event, which starts as a copy', async () => {
+    await laptop.goto(paths.organize())
+    await expect(laptop.getByRole('main').locator('.button-primary')).toHaveText(['Plan the next one'])
+    await press(laptop, 'Plan the next one')
+    await expectToRead(laptop, /^Copy of /)
+  })
 })
 
 /** Ana proposes, votes and writes. Bo only listens until the next morning. */

@@ -45,14 +45,16 @@ for (const scripts of [true, false]) {
     await page.getByRole('button', { name: 'Save draft' }).click()
     // The upload outlasts a refusal.
     await expect(page.getByText('We have your new picture.')).toBeVisible()
-    await expect(page.locator('.drop-thumbnail img')).not.toHaveJSProperty('naturalWidth', 0)
+    // The cover comes first. The form may also show the photo of the latest event's place.
+    await expect(page.locator('.drop-thumbnail img').first()).not.toHaveJSProperty('naturalWidth', 0)
     await page.getByLabel('Place').fill(`Room ${newId()}`)
     await page.getByRole('button', { name: 'Save draft' }).click()
-    await page.getByRole('link', { name: 'Edit', exact: true }).click()
+    await page.getByRole('link', { name: 'Edit event' }).click()
     await unfold(page, 'Getting there')
     await choose(page, 'photo', '#2040a0', 'A blue door')
     await page.getByRole('button', { name: 'Save', exact: true }).click()
-    await page.getByRole('link', { name: 'Preview' }).click()
+    await expect(page).not.toHaveURL(/edit$/)
+    await page.getByRole('link', { name: 'View', exact: true }).click()
 
     await expect(page.getByText('Preview. Only organizers see this page.')).toBeVisible()
     await expect(page.getByRole('img', { name: 'A blue door' })).toBeVisible()

@@ -41,7 +41,7 @@ test('guests answer “Still coming?” the day before, and rate the event after
   await expect(page.getByText(/^We’ll email the notes to 1 person at/)).toBeVisible()
   await page.getByRole('link', { name: 'Read the thank-you' }).click()
   await expect(page.frameLocator('iframe').getByRole('heading', { name: 'What we talked about' })).toBeVisible()
-  await page.getByRole('link', { name: 'Back to the notes' }).click()
+  await page.getByRole('link', { name: 'Notes', exact: true }).click()
   await page.getByLabel('Notes', { exact: true }).fill('## Clocks\n\n- They drift a lot.')
   await page.getByRole('button', { name: 'Send now' }).click()
   await expect(page.getByText('Not sent yet. Save your changes first.')).toBeVisible()

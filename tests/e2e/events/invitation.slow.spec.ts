@@ -5,7 +5,16 @@ import { awaitSeatMail, guestWords, saveSeatButton } from '#tests/support/browse
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
 import { aMeeting, postponeMeeting, siteDatabase } from '#tests/support/database/dump'
 import { rowsOf } from '#tests/support/database/rows'
-import { awaitMail, freshAddress, linkTo, readEvent, signInAs, signInByMail } from '#tests/support/sites/site'
+import {
+  awaitMail,
+  freshAddress,
+  linkTo,
+  openPageMenu,
+  readEvent,
+  signInAs,
+  signInByMail,
+  unfold,
+} from '#tests/support/sites/site'
 
 // What a phone's browser leaves for the page.
 test.use({ viewport: { width: 390, height: 664 } })
@@ -29,8 +38,8 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   const early = await aSubscriber('Bo')
   await signInAs(page, 'organizer')
   await page.goto(`/organize/events/${event.id}`)
-  await page.getByRole('link', { name: /^Invite [\d,]+ subscriber/ }).click()
-  await expect(page.getByTitle('Preview of the email')).toBeInViewport()
+  await page.getByRole('link', { name: 'Write the invitation' }).click()
+  await expect(page.getByLabel('Personal note')).toBeInViewport({ ratio: 1 })
   await expect(page.getByRole('button', { name: /^Send to/ })).toBeInViewport({ ratio: 1 })
   await page.getByLabel('Personal note').fill('We have **cake**.')
   await page.getByRole('button', { name: 'Send me a test' }).click()
@@ -129,10 +138,40 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   })
 })
 
+test('whoever comes to add topics to a scheduled invitation doesn’t send it, and keeps their note', async ({
+  page,
+}) => {
+  await aSubscriber('Di')
+  await signInAs(page, 'organizer')
+  const { id } = await aMeeting(`Scheduled ${newId().slice(0, 6)}`, { inviteDays: 7 })
+  const topic = { id: newId(), type: 'propose', title: 'Clock skew' }
+  await expect(await page.request.post(`/api/boards/${id}/commands`, { data: topic })).toBeOK()
+  const main = page.getByRole('main')
+  const send = main.getByRole('button', { name: /^Send to/ })
+
+  await page.goto(`/organize/events/${id}/messages`)
+  await main.getByRole('link', { name: 'Add 1 new topic to the emails' }).click()
+  await expect(main.locator('.button-primary')).toHaveText('Add these topics')
+  await expect(main.locator('.button-primary')).toBeInViewport({ ratio: 1 })
+  await expect(send).toBeHidden()
+
+  await page.getByLabel('Personal note').fill('Bring a mug.')
+  await main.getByRole('button', { name: 'Add these topics' }).click()
+  await expect(page.frameLocator('iframe').getByText('Bring a mug.').last()).toBeVisible()
+  await expect(main.getByRole('list', { name: 'New topics' })).toHaveCount(0)
+  await expect(main).toContainText('We’ll invite subscribers on')
+
+  await unfold(page, 'Send it now')
+  await expect(send).toBeVisible()
+  await main.getByRole('button', { name: 'Hold the invitation' }).click()
+  await expect(main.locator('.button-primary')).toHaveText(/^Send to/)
+})
+
 test('an organizer writes to subscribers without an event', async ({ page, request }) => {
   const email = await aSubscriber('Cy')
   await signInAs(page, 'organizer')
   await page.goto('/organize/subscribers')
+  await openPageMenu(page)
   await page.getByRole('link', { name: 'Write to subscribers' }).click()
   await page.getByRole('link', { name: 'Write a message' }).click()
   await page.getByLabel('Subject').fill('Summer break')
@@ -159,7 +198,8 @@ test('an organizer finds a subscriber by name and makes them an organizer, who s
   await page.goto(`/organize/people?q=${encodeURIComponent(name)}`)
   const row = page.getByRole('row').filter({ hasText: email })
   await expect(row).toContainText('Subscriber')
-  await page.getByText('Add an organizer').click()
+  await openPageMenu(page)
+  await page.getByRole('link', { name: 'Add an organizer' }).click()
   await page.getByLabel('Their email').fill(email)
   expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
   await page.getByRole('button', { name: 'Make organizer' }).click()

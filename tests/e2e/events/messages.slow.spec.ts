@@ -20,9 +20,9 @@ test('an organizer writes to guests: preview, a post, to themselves first, later
   const got = async () => (await mailsTo(request, guest)).filter((mail) => mail.subject === subject).length
 
   await page.goto(`/organize/events/${id}/messages`)
-  await page.getByRole('button', { name: /Turn off.*An hour before/ }).click()
-  await expect(page.getByRole('button', { name: /Turn on.*An hour before/ })).toBeVisible()
-  await page.getByRole('link', { name: 'Write a message' }).click()
+  await page.getByRole('switch', { name: 'An hour before', checked: true }).click()
+  await expect(page.getByRole('switch', { name: 'An hour before' })).not.toBeChecked()
+  await page.getByRole('link', { name: 'Write to guests' }).click()
   await expect(page.getByLabel('People with a seat (1)')).toBeChecked()
   await page.getByLabel('Subject').fill(subject)
   await page.getByLabel('Message', { exact: true }).fill('There’s **no** dishwasher.')
@@ -74,7 +74,7 @@ test('an organizer writes to guests: preview, a post, to themselves first, later
   await awaitMail(request, guest, /^Canceled/)
 
   await page.goto(`/organize/events/${id}/messages`)
-  await expect(page.getByRole('row').filter({ hasText: subject })).toContainText('Draft')
+  await expect(page.getByRole('listitem').filter({ hasText: subject })).toContainText('Draft')
   await page.getByRole('link', { name: subject }).click()
   await page.getByRole('button', { name: 'Send to 1 person' }).click()
   await expect(page.getByText('Your message is on its way.')).toBeVisible()

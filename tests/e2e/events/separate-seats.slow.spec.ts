@@ -32,7 +32,7 @@ test('an organizer separates seats in person and online, and a guest without Jav
   await page.getByRole('button', { name: 'Publish' }).click()
   await page.waitForURL(/done=published/)
   const overview = page.url()
-  await page.getByRole('link', { name: 'Event page' }).click()
+  await page.getByRole('link', { name: 'View', exact: true }).click()
   await page.waitForURL(/\/events\/2098-03-13/)
   const address = page.url()
 

@@ -38,7 +38,7 @@ for (const scripts of [true, false]) {
       const dates = page.getByRole('table', { name: 'Upcoming dates' })
       await expect(dates.getByRole('link', { name: title.replace('#1', '#3') })).toBeVisible()
       await openRowMenu(dates.getByRole('row', { name: 'Feb 14, 2098' }))
-      await dates.getByRole('button', { name: 'Skip Friday, February 14, 2098' }).click()
+      await dates.getByRole('button', { name: 'Skip February 14, 2098' }).click()
       await expect(page.getByText('There’s no event on that date.')).toBeVisible()
       await dates.getByRole('button', { name: 'Restore Friday, February 14, 2098' }).click()
       await expect(page.getByText('The event is back.')).toBeVisible()

@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test'
+import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
 import { publishEvent, signInAs, unfold } from '#tests/support/sites/site'
 
@@ -23,6 +24,12 @@ for (const javaScriptEnabled of [true, false])
       await first.getByLabel('Website').fill('https://example.org/acme')
       await page.getByRole('button', { name: /^Save/ }).click()
       await expect(page).not.toHaveURL(/edit$/)
+
+      await page.goto(paths.organizeEventCopy(id))
+      await expect(page.locator('[name=with1-name]')).toHaveValue('Acme & <Sons>')
+      await page.goto(paths.organizePlanNext(id))
+      await expect(page.getByLabel('Title')).toHaveValue(`Sponsored ${javaScriptEnabled}`)
+      await expect(page.locator('[name=with1-name]')).toHaveValue('')
 
       await page.goto(`/events/${slug}`)
       await expect(page.getByRole('link', { name: 'Acme & <Sons>' })).toHaveAttribute(

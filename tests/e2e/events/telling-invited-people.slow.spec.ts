@@ -3,7 +3,7 @@ import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { aMeeting, siteDatabase } from '#tests/support/database/dump'
 import { insertion, rowsOf } from '#tests/support/database/rows'
-import { awaitMail, freshAddress, signInAs } from '#tests/support/sites/site'
+import { awaitMail, freshAddress, openPageMenu, signInAs } from '#tests/support/sites/site'
 
 test('an organizer moves an event, and tells someone who was invited', async ({ page, request }) => {
   const { id } = await aMeeting(`Invited ${newId().slice(0, 6)}`)
@@ -23,9 +23,9 @@ test('an organizer moves an event, and tells someone who was invited', async ({ 
   await page.getByRole('button', { name: 'Confirm and save' }).click()
   expect((await awaitMail(request, email, /^Changed/)).text).toContain('10:07')
 
-  await page.getByText('Call it off').click()
+  await openPageMenu(page)
   await expect(page.getByText('You can’t unpublish it. People were invited')).toBeVisible()
-  await page.getByRole('link', { name: 'Cancel this event' }).click()
+  await page.getByRole('link', { name: 'Cancel event' }).click()
   await page.getByLabel('Reason').fill('The room is flooded.')
   await page.getByRole('button', { name: 'Cancel event' }).click()
   expect((await awaitMail(request, email, /^Canceled/)).text).toContain('The room is flooded.')

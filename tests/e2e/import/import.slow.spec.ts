@@ -5,7 +5,7 @@ import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
 import { awaitSeatMail, confirmSeat } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
-import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/sites/site'
+import { awaitMail, freshAddress, linkTo, openPageMenu, signInAs } from '#tests/support/sites/site'
 
 test('an organizer uploads a workbook, corrects a column, and imports subscribers', async ({ page }) => {
   const email = freshAddress('imported')
@@ -13,6 +13,7 @@ test('an organizer uploads a workbook, corrects a column, and imports subscriber
   const buffer = await toExcel(rows, ['Name', 'Contact', 'Email'], 'People')
   await signInAs(page, 'organizer')
   await page.goto(paths.organizeSubscribers())
+  await openPageMenu(page)
   await page.getByRole('link', { name: 'Import subscribers' }).click()
   await expect(page.getByLabel('Upload a file')).toBeEnabled()
   await page
@@ -75,6 +76,7 @@ test('an organizer pastes guests and asks them, and one confirms', async ({ page
   const email = freshAddress('asked')
   await signInAs(page, 'organizer')
   await page.goto(paths.organizeGuests((await aMeeting(`Import ${newId().slice(0, 6)}`)).id))
+  await openPageMenu(page)
   await page.getByRole('link', { name: 'Import guests' }).click()
   const pasted = page.getByLabel('Or paste email addresses')
   await pasted.fill('Ana Lima')

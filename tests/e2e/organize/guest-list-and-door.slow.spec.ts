@@ -18,8 +18,8 @@ test('an organizer says how to get in, adds a guest, and removes them with a rea
 
   const email = freshAddress('gus')
   await page.goto(`/organize/events/${id}/guests`)
-  await unfold(page, 'Add a guest')
-  await page.getByLabel('Name').fill('Gus Guest')
+  await page.getByRole('link', { name: 'Add a guest' }).click()
+  await page.getByLabel('Name', { exact: true }).fill('Gus Guest')
   await page.getByLabel('Email').fill(email)
   await page.getByRole('button', { name: 'Add guest' }).click()
   await expect(page.getByText('Added. We’re emailing them their seat.')).toBeVisible()

@@ -17,57 +17,82 @@ test.beforeEach(async () => {
 test.afterEach(() => site.remove())
 
 async function organizersPhone(browser: Browser, javaScriptEnabled: boolean): Promise<Page> {
-  const phone = { viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true }
+  const phone = { viewport: { width: 375, height: 664 }, isMobile: true, hasTouch: true }
   const page = await browser.newPage({ ...phone, baseURL: site.url, javaScriptEnabled })
   await signInAs(page, 'organizer')
   return page
 }
 
-/** Measures what stands above the page's title, in the browser. */
+/** Measures what stands above the page's content, in the browser. */
 function measureTop() {
+  const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect()
   const wordsBox = (element: Element) => {
     const range = document.createRange()
     range.selectNode([...element.childNodes].find((node) => node.nodeType === Node.TEXT_NODE) ?? element)
     return range.getBoundingClientRect()
   }
-  const links = [...document.querySelectorAll('.organize-nav a')]
-  const tabs = links
+  const links = [...document.querySelectorAll('.tabs a, .organize-bar > .event-links a')]
+  const shown = links
     .filter((link) => link.checkVisibility())
-    .map((link) => ({ box: link.getBoundingClientRect(), words: wordsBox(link) }))
-  const gaps = tabs.flatMap((one) =>
-    tabs
+    .map((link) => ({ isTab: link.matches('.tabs a'), box: link.getBoundingClientRect(), words: wordsBox(link) }))
+  const gaps = shown.flatMap((one) =>
+    shown
       .filter(({ box }) => box.top === one.box.top && box.left > one.box.left)
       .map(({ words }) => words.left - one.words.right),
   )
-  const topOf = (selector: string) => Number(document.querySelector(selector)?.getBoundingClientRect().top)
+  const header = document.querySelector('.event-header')
 
   return {
-    notices: topOf('main') - Number(document.querySelector('.site-header')?.getBoundingClientRect().bottom),
-    rows: new Set(tabs.map(({ box }) => box.top)).size,
-    title: topOf('h1'),
-    lowestTab: Math.min(...tabs.map(({ box }) => box.height)),
+    bar: Number(boxOf('.organize-bar')?.height),
+    notices: Number(boxOf('main')?.top) - Number(boxOf('.organize-bar')?.bottom),
+    rows: new Set(shown.filter(({ isTab }) => isTab).map(({ box }) => box.top)).size,
+    title: Number(boxOf('h1')?.top),
+    lowestTab: Math.min(...shown.map(({ box }) => box.height)),
     smallestGap: Math.min(...gaps),
-    outside: tabs.filter(({ box }) => box.left < 0 || box.right > innerWidth).length,
-    hidden: links.length - tabs.length,
+    outside: shown.filter(({ box }) => box.left < 0 || box.right > 375).length,
+    hidden: links.length - shown.length,
+    hasPublicFrame: document.querySelector('.site-header, .site-footer') !== null,
+    event: header && {
+      header: JSON.stringify([header.textContent, boxOf('h1'), boxOf('.tabs')]),
+      content: Number(boxOf('main > :last-child')?.top),
+      firstGuest: boxOf('.toolbar ~ table tbody bdi')?.bottom ?? null,
+    },
   }
 }
 
-async function faultsAt(page: Page, address: string): Promise<string[]> {
+type Top = ReturnType<typeof measureTop>
+
+async function measureAt(page: Page, address: string): Promise<Top> {
   await visit(page, address)
   await expect.poll(() => page.evaluate(() => document.fonts.status)).toBe('loaded')
-  const { notices, rows, title, lowestTab, smallestGap, outside, hidden } = await page.evaluate(measureTop)
-  // Inside an event, the link back to Events replaces the four other sections.
-  const replaced = /^\/organize\/events\/(?!new)/.test(address) ? 4 : 0
+  return page.evaluate(measureTop)
+}
 
+function faultsOf({
+  bar,
+  notices,
+  rows,
+  title,
+  lowestTab,
+  smallestGap,
+  outside,
+  hidden,
+  event,
+  ...top
+}: Top): string[] {
   return [
+    top.hasPublicFrame && 'the public header or footer',
+    !(bar <= 48) && `a bar of ${bar} px`,
     notices > 30 && `notices of ${notices} px`,
-    rows > 3 && `${rows} rows of tabs`,
-    rows <= 2 && title > 210 && `a title at ${title} px`,
+    rows > (event ? 1 : 2) && `${rows} rows of tabs`,
+    title > 210 && `a title at ${title} px`,
     lowestTab < 44 && `a tab of ${lowestTab} px`,
     smallestGap < 11.99 && `tabs ${smallestGap} px apart`,
     outside > 0 && 'a tab off the screen',
-    hidden !== replaced && `${hidden} hidden tabs`,
-  ].flatMap((fault) => (fault ? `${address}: ${fault}` : []))
+    hidden > 0 && `${hidden} hidden tabs`,
+    event && event.content > 240 && `content at ${event.content} px`,
+    event?.firstGuest && event.firstGuest > 400 && `a first guest’s name that ends at ${event.firstGuest} px`,
+  ].filter((fault) => typeof fault === 'string')
 }
 
 async function switchLanguage(page: Page, language: Language): Promise<void> {
@@ -77,22 +102,28 @@ async function switchLanguage(page: Page, language: Language): Promise<void> {
   await expect(page.locator('html')).toHaveAttribute('lang', language)
 }
 
-test('in every language, one line of notices and at most three rows of tabs stand above the title', async ({
-  browser,
-}) => {
-  // About 200 pages. They load faster without JavaScript, which changes nothing above the title.
+test('in every language, Organize has one bar, and an event one header with one row of tabs', async ({ browser }) => {
+  // About 200 pages. They load faster without JavaScript, which changes nothing above the content.
   test.slow()
   const page = await organizersPhone(browser, false)
-  const addresses = addressesFor('organizer', await knowSite(page.request))
+  const known = await knowSite(page.request)
+  const addresses = addressesFor('organizer', known)
     .map(({ address }) => address)
     .filter((address) => address.startsWith(paths.organize()))
+    .concat(paths.organizeImport(known.event.id))
   expect(addresses.length).toBeGreaterThan(35)
+  const ofEvent = addresses.filter((address) => /^\/organize\/(events\/(?!new)|import\?)/.test(address))
 
   const faults: string[] = []
   for (const language of offeredLanguages) {
     await switchLanguage(page, language)
-    for (const address of addresses)
-      faults.push(...(await faultsAt(page, address)).map((fault) => `${language} ${fault}`))
+    const tops = new Map<string, Top>()
+    for (const address of addresses) tops.set(address, await measureAt(page, address))
+
+    for (const [address, top] of tops) faults.push(...faultsOf(top).map((fault) => `${language} ${address}: ${fault}`))
+    const headers = new Set(ofEvent.map((address) => tops.get(address)?.event?.header))
+    expect([...headers], language).toEqual([expect.any(String)])
+    expect(tops.get(paths.organizeGuests(known.event.id))?.event?.firstGuest, language).toBeGreaterThan(240)
   }
   expect(faults).toEqual([])
   await page.context().close()
@@ -102,25 +133,27 @@ test('the overview is short, and a date of a series is canceled from its menu', 
   const page = await organizersPhone(browser, true)
   const { id, slug } = await monthlyMeeting(page.request)
   await visit(page, paths.organizeEvent(id))
-  const card = page.locator('section', { has: page.getByRole('heading', { level: 1 }) })
-  await expect(card.getByRole('term')).toHaveCount(3)
-  await expect(card.locator('.button-primary')).toHaveCount(1)
-  expect((await card.getByText(/6:00/).boundingBox())?.height).toBeLessThan(25)
+  await expect(page.getByRole('main').locator('.button-primary')).toHaveCount(1)
+  expect((await page.locator('.event-header p').boundingBox())?.height).toBeLessThan(30)
   const board = page.getByRole('link', { name: 'Board', exact: true })
   await expect(board).toBeInViewport({ ratio: 1 })
   await expect(board).toHaveAttribute('href', paths.board(slug))
 
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   const copy = page.getByRole('button', { name: 'Copy', exact: true })
+  await expect(copy).toBeInViewport({ ratio: 1 })
   await copy.click()
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(`${site.url}${paths.event(slug)}`)
   const [field, button] = [await page.getByLabel('Link to the event').boundingBox(), await copy.boundingBox()]
   expect(field?.height).toBeLessThan(50)
   expect(Math.abs(Number(field?.y) - Number(button?.y))).toBeLessThan(5)
 
+  await page.getByRole('link', { name: 'Edit event' }).click()
+  await expect(page.getByRole('link', { name: 'Cancel event' })).toBeInViewport({ ratio: 1 })
+  await page.getByRole('link', { name: 'Overview' }).click()
   await page.getByRole('link', { name: 'All dates of this series' }).click()
   const date = page.getByRole('table', { name: 'Upcoming dates' }).getByRole('row').nth(1)
-  const cancel = date.getByRole('link', { name: 'Cancel event' })
+  const cancel = date.getByRole('link', { name: /^Cancel the event on \w+ \d/ })
   await expect(date).toBeVisible()
   await hydrated(page)
   await page.setViewportSize({ width: 390, height: 340 })

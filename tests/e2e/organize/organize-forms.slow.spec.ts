@@ -4,7 +4,7 @@ import { test } from '#tests/e2e/support/browser'
 import { awaitConfirmLink } from '#tests/support/browser/guest'
 import { aMeeting, siteDatabase } from '#tests/support/database/dump'
 import { insertion, rowsOf } from '#tests/support/database/rows'
-import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/sites/site'
+import { awaitMail, freshAddress, linkTo, openPageMenu, signInAs } from '#tests/support/sites/site'
 
 for (const scripts of [true, false]) {
   test.describe(scripts ? 'with JavaScript' : 'without JavaScript', () => {
@@ -73,8 +73,8 @@ test('an organizer answers an offer, sends a test mail, cancels an event, and se
   const token = new URL(confirm).pathname.split('/').pop()
   await request.post(`/api/rsvps/${token}`, { data: { action: 'confirm', name: 'Gus' } })
   await page.goto(`/organize/events/${id}`)
-  await page.getByText('Call it off').click()
-  await page.getByRole('link', { name: 'Cancel this event' }).click()
+  await openPageMenu(page)
+  await page.getByRole('link', { name: 'Cancel event' }).click()
   await page.getByLabel('Reason').fill('No room.')
   await expect(page.getByLabel('Email guests')).toHaveAccessibleDescription(/1 person going/)
   await page.getByRole('button', { name: 'Cancel event' }).click()

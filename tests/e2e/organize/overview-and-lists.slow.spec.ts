@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { aMeeting } from '#tests/support/database/dump'
-import { openRowMenu, signInAs, unfold } from '#tests/support/sites/site'
+import { openPageMenu, openRowMenu, signInAs, unfold } from '#tests/support/sites/site'
 
 test.use({ javaScriptEnabled: false })
 
@@ -11,35 +11,32 @@ test('Organize leads with the next event, and its navigation works without JavaS
   await page.setViewportSize({ width: 1440, height: 900 })
   await page.goto('/organize')
   const lead = page.locator('section', { hasText: 'Next event' })
-  // Other tests decide which event is next, and only “going” shows even at zero.
-  await expect(lead.getByRole('term')).toContainText(['going'])
-  await expect(lead.locator('dl > div').filter({ hasNotText: 'going' }).getByText('0', { exact: true })).toHaveCount(0)
-  expect(await lead.getByRole('term').count()).toBeLessThanOrEqual(3)
-  const tops = await lead
-    .getByRole('term')
-    .evaluateAll((terms) => terms.map((term) => term.getBoundingClientRect().top))
-  expect(new Set(tops).size).toBe(1)
+  // Other tests decide which event is next, and only the seats show even at zero.
+  await expect(lead).toContainText(/\d going|seats? taken/)
+  await expect(lead).not.toContainText(/\b0 topics/)
+  await expect(page.getByRole('main').locator('.button-primary')).toHaveCount(1)
   await expect(lead.locator('.event-cover')).toBeInViewport()
+  await unfold(page, 'Past events in numbers')
   const turnout = page.getByRole('table', { name: 'Past events in numbers' })
   await expect(turnout.getByRole('link').first()).toHaveCSS('text-decoration-line', 'none')
   const nav = page.getByRole('navigation', { name: 'Organize' })
   const [side, card] = [await nav.boundingBox(), await lead.boundingBox()]
   expect(Number(side?.x) + Number(side?.width)).toBeLessThan(Number(card?.x))
 
-  // The logo is where other pages have it, and the page lines up with it at their width.
-  const logo = page.getByRole('banner').getByRole('link').first()
-  const logoInOrganize = await logo.boundingBox()
-  expect([card?.x, card?.width]).toEqual([logoInOrganize?.x, 1056])
-  await page.goto('/events')
-  expect(await logo.boundingBox()).toEqual(logoInOrganize)
-  await page.goBack()
+  await expect(nav.getByRole('link', { name: 'View site' })).toHaveAttribute('href', '/')
+  await expect(page.locator('.site-header, .site-footer')).toHaveCount(0)
+  await unfold(page, 'Account of')
+  await nav.getByRole('button', { name: 'Dark colors' }).click()
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
 
   await page.setViewportSize({ width: 390, height: 844 })
   await lead.getByRole('heading').getByRole('link').click()
-  await nav.getByRole('link', { name: 'Guests' }).click()
-  await expect(nav.getByRole('link', { name: 'Guests' })).toHaveAttribute('aria-current', 'page')
-  expect((await nav.boundingBox())?.height).toBeLessThan(100)
+  const guests = page.getByRole('navigation', { name: 'This event' }).getByRole('link', { name: 'Guests' })
+  await guests.click()
+  await expect(guests).toHaveAttribute('aria-current', 'page')
+  expect((await nav.boundingBox())?.height).toBeLessThan(50)
   await nav.getByRole('link', { name: 'Events' }).click()
+  await unfold(page, 'Menu')
   await nav.getByRole('link', { name: 'People' }).click()
   await page.setViewportSize({ width: 1440, height: 900 })
   await expect(page.getByRole('table').locator('.avatar').first()).toBeVisible()
@@ -57,7 +54,7 @@ test('on a phone, a guest is a name and one line, and the lists sort and filter 
   const { id } = await aMeeting(`Short rows ${newId().slice(0, 6)}`)
   await page.goto(`/organize/events/${id}/guests`)
   for (const name of ['Zoe', 'Ana']) {
-    await unfold(page, 'Add a guest')
+    await page.getByRole('link', { name: 'Add a guest' }).click()
     await page.getByLabel('Name', { exact: true }).fill(name)
     await page.getByLabel('Email', { exact: true }).fill(`${newId().slice(-8)}@example.org`)
     await page.getByRole('button', { name: 'Add guest' }).click()
@@ -72,7 +69,8 @@ test('on a phone, a guest is a name and one line, and the lists sort and filter 
   await openRowMenu(first)
   await expect(first.getByRole('link', { name: 'Remove Zoe' })).toBeVisible()
 
-  await page.locator('summary', { hasText: 'By status' }).click()
+  await openPageMenu(page)
+  await expect(page.getByRole('link', { name: 'By status' })).toHaveAttribute('aria-current')
   await expect(first.getByRole('link', { name: 'Remove Zoe' })).toBeHidden()
   await page.getByRole('link', { name: 'By name' }).click()
   await expect(first).toContainText('Ana')
@@ -82,7 +80,8 @@ test('on a phone, a guest is a name and one line, and the lists sort and filter 
   await expect(page.getByText('No one here.')).toBeVisible()
 
   await page.goto('/organize/people?sort=newest')
-  await page.locator('summary', { hasText: 'Newest first' }).click()
+  await openPageMenu(page)
+  await expect(page.getByRole('link', { name: 'Newest first' })).toHaveAttribute('aria-current')
   await page.getByRole('link', { name: 'Came most' }).click()
   await expect(first.getByRole('cell').last()).toHaveText(/^[1-9]/)
 })

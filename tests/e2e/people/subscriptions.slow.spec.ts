@@ -31,7 +31,7 @@ test.describe('without JavaScript', () => {
     await signInAs(organizer, 'organizer')
     const title = `News ${newId().slice(0, 6)}`
     await organizer.goto(`/organize/events/${(await aMeeting(title)).id}`)
-    await organizer.getByRole('link', { name: /^Invite [\d,]+ subscriber/ }).click()
+    await organizer.getByRole('link', { name: 'Write the invitation' }).click()
     await expect(organizer.frameLocator('iframe').getByText(title).first()).toBeVisible()
     await organizer.getByRole('button', { name: /^Send to [\d,]+ subscriber/ }).click()
     await expect(organizer.getByText('Your email is on its way to subscribers.')).toBeVisible()

@@ -3,7 +3,7 @@ import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
 import { knowSite } from '#tests/support/sites/known'
 import { addressesFor } from '#tests/support/sites/pages'
-import { signInAs } from '#tests/support/sites/site'
+import { signInAs, unfold } from '#tests/support/sites/site'
 
 test.use({ javaScriptEnabled: false, viewport: { width: 390, height: 664 } })
 
@@ -46,7 +46,7 @@ test('each page of Organize opens its section of Help in a new tab', async ({ pa
   const targets = new Set<string>()
   for (const { address } of addresses) {
     const html = await (await page.request.get(address)).text()
-    const [, href = ''] = /<a href="(\/help\/[^"]+#[^"]+)" target="_blank"[^>]*organize-help/.exec(html) ?? []
+    const [, href = ''] = /<a href="(\/help\/[^"]+#[^"]+)" target="_blank"[^>]*nav-link/.exec(html) ?? []
     expect(href, address).not.toBe('')
     targets.add(href)
   }
@@ -58,6 +58,7 @@ test('each page of Organize opens its section of Help in a new tab', async ({ pa
 
   await page.goto(paths.organizeEdit(known.event.id))
   await page.getByLabel('Title', { exact: true }).fill('Not saved yet')
+  await unfold(page, 'Menu')
   const [tab] = await Promise.all([context.waitForEvent('page'), help.click()])
   await expect(tab.getByRole('heading', { name: 'Move or change an event' })).toBeInViewport()
   await expect(page.getByLabel('Title', { exact: true })).toHaveValue('Not saved yet')

@@ -251,7 +251,7 @@ test('an organizer writes, publishes and edits an event by keyboard', async ({ p
   await hands.use(/^Save|^Create/)
   await page.waitForURL(/\/organize\/events\/[0-9a-f-]{36}/)
   await Promise.all([page.waitForURL(/done=published/), hands.use(/^Publish/)])
-  await hands.use('Edit')
+  await hands.use('Edit event')
   await page.waitForURL(/\/edit$/)
   await hands.write('Title', 'Edited by keys')
   await hands.press('Enter')

@@ -168,6 +168,11 @@ test('a server action runs once, says when it takes long, and can run again afte
   await signInAs(page, 'organizer')
   await page.clock.install()
   await page.goto(`/organize/events/${event.id}/guests`)
+  const openForm = async () => {
+    await page.getByRole('link', { name: 'Add a guest' }).tap()
+    await page.waitForURL(/open=add/)
+  }
+  await openForm()
   const connection = Promise.withResolvers<void>()
   const sent: string[] = []
   await page.route(`**/organize/events/${event.id}/guests*`, async (route) => {
@@ -177,7 +182,6 @@ test('a server action runs once, says when it takes long, and can run again afte
     await route.continue()
   })
 
-  await page.getByText('Add a guest').tap()
   const form = page.locator('form', { has: page.getByRole('button', { name: 'Add guest', includeHidden: true }) })
   await form.getByLabel('Name').fill('ana')
   const anasEmail = freshAddress('ana')
@@ -196,9 +200,8 @@ test('a server action runs once, says when it takes long, and can run again afte
     ['bo', freshAddress('bo')],
   ] as const) {
     await expect(form.getByRole('button', { includeHidden: true })).toHaveAttribute('aria-busy', 'false')
-    await page
-      .locator('details', { has: page.getByText('Add a guest') })
-      .evaluate((fold) => fold.setAttribute('open', ''))
+    await expect(form).toBeHidden()
+    await openForm()
     await form.getByLabel('Name').fill(name)
     await form.getByLabel('Email').fill(email)
     await form.getByRole('button').tap()

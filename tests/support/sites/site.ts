@@ -131,3 +131,11 @@ export function unfold(page: Page, title: string): Promise<void> {
 export function openRowMenu(row: Locator): Promise<void> {
   return row.locator('summary', { hasText: /^More for / }).click()
 }
+
+/** Opens the menu ⋯ of a page in Organize, which stands above those of its rows. */
+export function openPageMenu(page: Page): Promise<void> {
+  return page
+    .locator('summary', { hasText: /^More for / })
+    .first()
+    .click()
+}

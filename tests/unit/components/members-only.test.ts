@@ -4,7 +4,6 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { ShareSheet } from '#components/board/dialogs/share.tsx'
 import { NoteReaders, NoteVisibilityHint } from '#components/board/topics/note-visibility-hint.tsx'
-import { InviteSubscribersPrompt } from '#components/events/messages/invite-subscribers-prompt.tsx'
 import { LinkedInPost } from '#components/events/messages/linkedin-post.tsx'
 import { SiteShell } from '#components/layout/site-shell.tsx'
 import { BoardPrivacyFields } from '#components/notes/board-privacy-fields.tsx'
@@ -53,7 +52,6 @@ it('offers a member everything but the feed', () => {
 
 const offer = { kind: 'volunteer', draft: null, own: member }
 const notesRequest = { slug: 'chat', email: 'ana@example.org', draft: null }
-const announcement = { state: 'open', recipients: 0 }
 const notesFields = { scope: 'notes', record: { hasNotes: true }, typed: {}, mayPublish: true }
 const boardFields = { field: (name: string) => ({ name }), values: {} }
 const publicWords = /anyone|on the web|public/i
@@ -62,7 +60,6 @@ it.each<[string, (props: never) => ReactNode, object, RegExp]>([
   ['the offer form', OfferForm, offer, /type="email"/],
   ['the request for notes', EmailMeTheNotesForm, notesRequest, /type="email"/],
   ['the post for LinkedIn', LinkedInPost, { text: 'Come!', slug: 'chat' }, /picture\.png/],
-  ['the event’s next step', InviteSubscribersPrompt, { eventId: '1', announcement }, /LinkedIn/],
   ['published notes', NotesVisibilityHint, { isPublished: true }, publicWords],
   ['notes to publish', NotesVisibilityHint, { mayPublish: true }, publicWords],
   ['a moderator’s notes', NotesVisibilityHint, {}, publicWords],

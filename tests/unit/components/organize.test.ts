@@ -1,15 +1,19 @@
 import { type ComponentProps, createElement, type ReactElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { GuestFilter } from '#components/events/guests/guest-filter.tsx'
-import { EventStatistics, figuresOf, furtherFigureRows } from '#components/events/overview/event-statistics.tsx'
+import { GuestToolbar } from '#components/events/guests/guest-toolbar.tsx'
+import { EventBarLinks, EventTabs } from '#components/events/overview/event-header.tsx'
 import { EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
-import { EventSummary } from '#components/events/overview/event-summary.tsx'
+import { guestFiguresOf } from '#components/events/overview/guest-figures.ts'
+import { nextStepOf } from '#components/events/overview/next-step.ts'
+import { OverviewTopics } from '#components/events/overview/overview-topics.tsx'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
-import { TurnoutTable } from '#components/events/overview/turnout-table.tsx'
-import { EventNav, OrganizeNav } from '#components/layout/organize-nav.tsx'
+import { TurnoutSection } from '#components/events/overview/turnout-section.tsx'
+import { SectionTabs } from '#components/layout/tabs.tsx'
 import { LinkProblemsNotice } from '#components/resources/link-problems-notice.tsx'
+import { PeopleToolbar } from '#components/search/people-toolbar.tsx'
 import type { GuestsPage } from '#domains/events/guests/view'
+import type { AnnouncementState } from '#domains/events/invitations/queries'
 import type { ManagedEvent } from '#domains/events/pages/queries'
 
 const words = (element: ReactElement) =>
@@ -17,65 +21,97 @@ const words = (element: ReactElement) =>
     .replace(/(?:<[^>]*>\s*)+/g, ' ')
     .trim()
 
-it('names the guests and counts whom they bring, without repeating how many are going', () => {
-  const shown = (people: number) => {
-    const parties = [{ state: 'going', rsvps: 3, people }]
-    const event = { id: 'e', slug: 'chat', mode: 'in-person', place: 'Library', moderators: [], parties }
-    const props = { past: false, edits: false, url: '', figures: [], names: ['Ana'], unconfirmed: 0 }
-    return words(createElement(EventSummary, { ...props, event: event as unknown as ManagedEvent }))
-  }
-  expect(shown(5)).toMatch(/Ana.*, and 2 more They bring 2 people/s)
-  expect(shown(3)).not.toMatch(/They bring|going/)
+const event = { going: 12, capacity: 20, waiting: 0, pools: null, came: null }
+
+function figures(change: Partial<Parameters<typeof guestFiguresOf>[0]>): string {
+  const nothing = { parties: [], past: false, invitees: null, ratings: null, names: [], unconfirmed: 0 }
+  const { seats, others } = guestFiguresOf({ event, ...nothing, ...change })
+  return [...seats, ...others].join(', ')
+}
+
+it('counts whom guests bring, and who hasn’t confirmed', () => {
+  const parties = (people: number) => [{ state: 'going', rsvps: 3, people }] as ManagedEvent['parties']
+
+  expect(figures({ parties: parties(5), unconfirmed: 1 })).toBe(
+    '12 of 20 seats taken, They bring: 2 people, Not confirmed yet: 1',
+  )
+  expect(figures({ parties: parties(3) })).toBe('12 of 20 seats taken')
 })
 
 it('shows an event’s numbers before and after it', () => {
-  const event = { going: 12, capacity: 20, waiting: 0, pools: null, came: null }
-  const shown = (change: Partial<Parameters<typeof figuresOf>[0]>) => {
-    const figures = figuresOf({ event, past: true, invitees: null, topics: 6, ratings: null, ...change })
-    return words(createElement(EventStatistics, { figures }))
-  }
-  expect(shown({ past: false, invitees: { invited: 300, declined: 8, unanswered: 280 } })).toBe(
-    'going 12 of 20 topics 6 no answer 280',
-  )
-  expect(shown({ past: false, topics: 0, leftOver: 2 })).toBe('going 12 of 20 topics left over 2')
-  expect(shown({ past: false, topics: 0, leftOver: 1 })).toBe('going 12 of 20 topic left over 1')
-  const invitees = { invited: 0, declined: 0, unanswered: 0 }
-  expect(shown({ past: false, topics: 0, invitees, event: { ...event, going: 0 } })).toBe('going 0 of 20')
-  const pool = { going: 6, capacity: 6, waiting: 0, offered: 0 }
-  const pools = { 'in-person': { ...pool, waiting: 3 }, online: pool }
-  expect(shown({ past: false, event: { ...event, pools } })).toContain('waitlist 3')
-  expect(shown({})).toBe('had a seat 12 came not counted rating none yet')
-  expect(shown({ ratings: { count: 2, values: null } })).toContain('2 ratings so far needs 3')
-  expect(shown({ ratings: { count: 3, values: [0, 0, 0, 2, 1] } })).toContain('from 3 ratings 4.3')
+  const invitees = { invited: 300, declined: 8, unanswered: 280 }
+  expect(figures({ invitees })).toBe('12 of 20 seats taken, No answer: 280, Can’t make it: 8, 300 invited')
+  const noOne = { invited: 0, declined: 0, unanswered: 0 }
+  expect(figures({ invitees: noOne, event: { ...event, going: 0 } })).toBe('0 of 20 seats taken')
+
+  const past = true
+  expect(figures({ past })).toBe('12 had a seat, Came: not counted')
+  expect(figures({ past, invitees, event: { ...event, came: 11 } })).toBe('12 had a seat, 11 came, 300 invited')
+  expect(figures({ past, ratings: { count: 2, values: null } })).toContain('2 ratings so far (needs 3)')
+  expect(figures({ past, ratings: { count: 3, values: [0, 0, 0, 2, 1] } })).toContain('4.3 from 3 ratings')
 })
+
+it('counts the waitlist only if someone waits', () => {
+  const pool = { going: 6, capacity: 6, waiting: 0, offered: 0 }
+  const withPools = (waiting: number) => ({ ...event, pools: { 'in-person': { ...pool, waiting }, online: pool } })
+
+  expect(figures({ event: { ...event, waiting: 1 } })).toContain('Waitlist: 1')
+  expect(figures({ event: withPools(3) })).toContain('Waitlist: 3')
+  expect(figures({ event: withPools(0) })).toBe('In person: 6 of 6 seats taken, Online: 6 of 6 seats taken')
+})
+
+it('counts an event’s topics, and those that are left over', () => {
+  const shown = (count: number, leftOver: number) =>
+    words(createElement(OverviewTopics, { slug: 'chat', topics: [], count, leftOver }))
+
+  expect([shown(6, 1), shown(0, 2), shown(0, 0)]).toEqual(['6 topics · 1 topic left over', '2 topics left over', ''])
+})
+
+it('leads to the invitation only while it waits for an organizer, and then to approvals and the board', () => {
+  const now = new Date('2030-01-01')
+  const button = (announcement: AnnouncementState | null, change = {}) => {
+    const times = { startsAt: new Date('2030-02-01'), overAt: new Date('2030-02-02') }
+    const managed = { id: 'e', slug: 'chat', parties: [], ...times, ...change } as unknown as ManagedEvent
+    return nextStepOf(managed, announcement, now).button
+  }
+  const open = { state: 'open', recipients: 5 } as const
+  const scheduled = { ...open, sendsAt: new Date('2030-01-20') }
+  const requests = { parties: [{ state: 'to-approve', rsvps: 1, people: 1 }] }
+
+  expect([button(open), button({ ...open, held: true })]).toEqual(['Write the invitation', 'Write the invitation'])
+  expect([button(scheduled), button({ ...open, recipients: 0 })]).toEqual(['See the topics', 'See the topics'])
+  expect([button(scheduled, requests), button(null, requests)]).toEqual(['Review RSVPs', 'See the topics'])
+  expect(button(null, { startsAt: now })).toBe('Open the board')
+  expect(button(null, { overAt: now })).toBe('Edit notes')
+})
+
+function filters(counts: object, change: Partial<ComponentProps<typeof GuestToolbar>> = {}): string {
+  const toolbar = createElement(GuestToolbar, {
+    ...{ eventId: 'e', typed: '', past: false, addresses: true, inviteeFilter: undefined, inviteeCounts: null },
+    ...{ listQuery: { search: '', show: 'all', sort: 'order', page: 1 }, seatsTaken: 0, children: null },
+    found: { counts } as GuestsPage,
+    ...change,
+  } as ComponentProps<typeof GuestToolbar>)
+  return words(toolbar)
+    .replace(/^.*Find ?/, '')
+    .replace(/\s+/g, ' ')
+}
 
 it('filters guests by their answer, unless that would repeat the canceled RSVPs', () => {
-  const shown = (inviteeCounts: ComponentProps<typeof GuestFilter>['inviteeCounts']) =>
-    words(
-      createElement(GuestFilter, {
-        seatsTaken: 0,
-        ...{ eventId: 'e', typed: '', past: false, addresses: true, inviteeFilter: undefined, inviteeCounts },
-        listQuery: { search: '', show: 'all', sort: 'order', page: 1 },
-        found: { counts: { all: 1, going: 0, waitlisted: 0, cancelled: 1 } } as GuestsPage,
-      }),
-    )
+  const shown = (inviteeCounts: ComponentProps<typeof GuestToolbar>['inviteeCounts']) =>
+    filters({ all: 1, going: 0, waitlisted: 0, cancelled: 1 }, { inviteeCounts })
 
-  expect(shown({ invited: 9, declined: 2, unanswered: 7 })).toMatch(/Canceled\s+1 Can’t make it\s+2 No answer\s+7$/)
-  expect(shown({ invited: 9, declined: 1, unanswered: 0 })).toMatch(/Canceled\s+1$/)
-  expect(shown(null)).toMatch(/Canceled\s+1$/)
+  expect(shown({ invited: 9, declined: 2, unanswered: 7 })).toBe('All 1 Canceled 1 Can’t make it 2 No answer 7')
+  expect(shown({ invited: 9, declined: 1, unanswered: 0 })).toBe('All 1 Canceled 1')
+  expect(shown(null)).toBe('All 1 Canceled 1')
 })
 
-it('counts seats under Going, and says why it has fewer rows', () => {
-  const shown = words(
-    createElement(GuestFilter, {
-      ...{ eventId: 'e', typed: '', past: false, addresses: true, inviteeFilter: undefined, inviteeCounts: null },
-      listQuery: { search: '', show: 'all', sort: 'order', page: 1 },
-      found: { counts: { all: 19, going: 19, waitlisted: 0, cancelled: 0 } } as GuestsPage,
-      seatsTaken: 20,
-    }),
-  )
+it('counts seats under Going, and has only the filters with someone, and the chosen one', () => {
+  const counts = { all: 19, going: 19, waitlisted: 0, cancelled: 0 }
+  const listQuery = { search: '', show: 'waitlisted', sort: 'order', page: 1 } as const
 
-  expect(shown).toMatch(/Going\s+20.*walk-ins take 1 of the seats/s)
+  expect(filters(counts, { seatsTaken: 20 })).toBe('All 19 Going 20')
+  expect(filters(counts, { seatsTaken: 20, listQuery })).toBe('All 19 Going 20 Waitlist 0')
 })
 
 it('says of a past event whether its notes are published', () => {
@@ -104,24 +140,23 @@ it('says of a draft that its date has passed, or with guests that it didn’t ha
   expect(shown(true, [{ state: 'going', rsvps: 1, people: 1 }])).toContain('This event didn’t happen')
 })
 
-it('has one navigation, with the pages of the open section, and gives moderators only their pages', () => {
-  expect(words(createElement(OrganizeNav, { active: 'offers' }))).toBe(
-    'Home Events People All people Messages Offers Conduct reports Library Settings Help',
-  )
-  expect(words(createElement(OrganizeNav, { active: 'mail' }))).toContain(
-    'Settings Site Email Integrations Import and export Audit log',
-  )
-  const ofEvent = (edits: boolean) =>
-    words(createElement(EventNav, { event: { id: 'e', slug: 'chat' }, active: 'guests', edits }))
-  expect(ofEvent(true)).toBe(
-    'Home Events Overview Guests Check-in Roles Emails Notes Edit Board People Library Settings Help',
-  )
-  expect(ofEvent(false)).toBe('Overview Guests Check-in Roles Notes Board Help')
+it('has tabs for the pages of a section, and gives moderators only their pages of an event', () => {
+  const ofSection = (active: 'home' | 'offers' | 'mail') => words(createElement(SectionTabs, { active }))
+  expect(ofSection('home')).toBe('')
+  expect(ofSection('offers')).toBe('All people Messages Offers Conduct reports')
+  expect(ofSection('mail')).toBe('Site Email Integrations Import and export Audit log')
+
+  const ofEvent = (edits: boolean) => [
+    words(createElement(EventBarLinks, { event: { id: 'e', slug: 'chat' }, edits })),
+    words(createElement(EventTabs, { eventId: 'e', active: 'guests', edits })),
+  ]
+  expect(ofEvent(true)).toEqual(['Events Edit event Board View', 'Overview Guests Check-in Roles Emails Notes'])
+  expect(ofEvent(false)).toEqual(['Board View', 'Overview Guests Check-in Roles Notes'])
 })
 
 it('names the lists of dead and broken links only while they are open or not empty', () => {
-  expect(words(createElement(OrganizeNav, { active: 'library' }))).toContain('Contents Suggestions Settings')
-  expect(words(createElement(OrganizeNav, { active: 'dead-links' }))).toContain('Suggestions Dead links Settings')
+  expect(words(createElement(SectionTabs, { active: 'library' }))).toBe('Contents Suggestions')
+  expect(words(createElement(SectionTabs, { active: 'dead-links' }))).toBe('Contents Suggestions Dead links')
   const notice = (dead: number, unknown: number, links: string[]) =>
     words(createElement(LinkProblemsNotice, { checks: { dead, unknown }, broken: { links, hasMore: false } }))
   expect(notice(0, 0, [])).toBe('')
@@ -129,51 +164,28 @@ it('names the lists of dead and broken links only while they are open or not emp
   expect(notice(0, 1, [])).toBe('Review 1 link that we couldn’t check')
 })
 
-it('counts the waitlist only if someone waits', () => {
-  function hasWaitlist(change: object): boolean {
-    const event = { going: 3, capacity: null, waiting: 0, pools: null, came: null, ...change }
-    const figures = figuresOf({ event, past: false, invitees: null, topics: 0, ratings: null })
-    return words(createElement(EventStatistics, { figures })).includes('waitlist')
-  }
-  const pools = {
-    'in-person': { going: 0, capacity: null, waiting: 0 },
-    online: { going: 3, capacity: 5, waiting: 0 },
+it('shows the chart once two events have counts, and folds the table on the first page', () => {
+  function shown(counts: (number | null)[], page = 1): { hasChart: boolean; isOpen: boolean } {
+    const past = { title: 'Chat', startsAt: '2024-03-14T18:00:00Z', timeZone: 'UTC' }
+    const cover = { cover: null, generatedCover: { accent: null, seed: 1 } }
+    const events = counts.map((came, id) => ({ event: { ...past, ...cover, id: `${id}`, came }, rating: null }))
+    const props = { events, page } as unknown as ComponentProps<typeof TurnoutSection>
+    const html = renderToStaticMarkup(createElement(TurnoutSection, props))
+    return { hasChart: html.includes('turnout-bar'), isOpen: /<details[^>]* open/.test(html) }
   }
 
-  expect([{}, { capacity: 5 }, { waiting: 1 }, { pools }].map(hasWaitlist)).toEqual([false, false, true, false])
+  expect(shown([4, null])).toEqual({ hasChart: false, isOpen: false })
+  expect(shown([4, null, 6])).toEqual({ hasChart: true, isOpen: false })
+  expect(shown([null], 2)).toEqual({ hasChart: false, isOpen: true })
 })
 
-it('shows three figures on the card, and the others among the details', () => {
-  function shown(past: boolean, waiting: number): string[] {
-    const event = { going: 13, capacity: 30, waiting, pools: null, came: 11 }
-    const invitees = { invited: 32, declined: 2, unanswered: 23 }
-    const figures = figuresOf({ event, past, invitees, topics: 6, leftOver: past ? 0 : 1, ratings: null })
-    const further = furtherFigureRows(figures).map(({ value }) => words(createElement('div', null, value)))
-    return [words(createElement(EventStatistics, { figures })), ...further]
+it('keeps the filter for subscribers while someone has only been asked', () => {
+  const shown = (hasUnconfirmed: boolean) => {
+    const counts = { everybody: 2, organizers: 1, subscribers: 0, unsubscribed: 0, removed: 0 }
+    const props = { listQuery: { search: '', show: 'everybody', page: 1 }, typed: '', counts, hasUnconfirmed }
+    return words(createElement(PeopleToolbar, props as ComponentProps<typeof PeopleToolbar>))
   }
 
-  expect(shown(false, 0)).toEqual([
-    'going 13 of 30 topics 6 no answer 23',
-    '2 can’t make it 32 invited 1 topic left over',
-  ])
-  expect(shown(false, 4)[0]).toBe('going 13 of 30 waitlist 4 topics 6')
-  expect(shown(true, 0)).toEqual(['had a seat 13 came 11 rating none yet', '32 invited'])
-})
-
-it('folds the attendance table while nothing was counted', () => {
-  function isFolded(came: number | null, page: number): boolean {
-    const event = {
-      id: 'e',
-      title: 'Chat',
-      startsAt: '2024-03-14T18:00:00Z',
-      timeZone: 'UTC',
-      came,
-      cover: null,
-      generatedCover: { accent: null, seed: 1 },
-    }
-    const props = { events: [{ event, rating: null }], page } as unknown as ComponentProps<typeof TurnoutTable>
-    return renderToStaticMarkup(createElement(TurnoutTable, props)).includes('<summary>Past events in numbers')
-  }
-
-  expect([isFolded(null, 1), isFolded(4, 1), isFolded(null, 2)]).toEqual([true, false, false])
+  expect(shown(true)).toMatch(/Organizers\s+1 Subscribers\s+0$/)
+  expect(shown(false)).toMatch(/Organizers\s+1$/)
 })

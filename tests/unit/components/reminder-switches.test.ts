@@ -1,37 +1,67 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
+import { type ReminderFacts, reminderLineOf } from '#components/events/messages/reminder-line.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
+import type { ReminderView } from '#domains/events/reminders/queries'
 import { type OptionalMail, optionalMails } from '#domains/events/rules-reminders'
 
 const hour = 3600_000
 const action: FormAction = async (state) => state
 
-it('promises no reminder for a time that has passed', () => {
-  const shown = (inHours: number) => {
-    const at = new Date(Date.now() + inHours * hour)
-    const reminders = [{ reminder: 'day' as const, on: true, offForSite: false, at, over: false, sent: 0 }]
-    const event = { id: 'e', timeZone: 'UTC' }
-    return renderToStaticMarkup(createElement(ReminderSwitches, { reminders, needsSeatLimit: true, event, action }))
-  }
-  expect(shown(5)).toContain('If you move the event, this moves too.')
-  expect(shown(-5)).toMatch(/Was due .+\. Guests who got their seat since don’t need it\./)
+const now = new Date()
+const inHours = (hours: number) => new Date(+now + hours * hour)
+
+/** The words of an event's line for an automatic email, and `[on]` or `[off]` for its switch. */
+function lineOf(view: Partial<ReminderView>, event = {}, facts: Partial<ReminderFacts> = {}): string {
+  const { text, control } = reminderLineOf(
+    { reminder: 'day', on: true, offForSite: false, at: inHours(5), over: false, sent: 0, ...view },
+    {
+      event: { id: 'e', mode: 'in-person', status: 'published', overAt: inHours(30), ...event },
+      ...{ asksStillComing: false, regularsSkipDay: false, action, now, ...facts },
+    },
+  )
+  return renderToStaticMarkup(createElement('div', null, text, control))
+    .replace(/<button[^>]*aria-checked="(\w+)"[^>]*>/, (_, isOn) => (isOn === 'true' ? ' [on]' : ' [off]'))
+    .replace(/<script.*?<\/script>|<[^>]*>/gs, '')
+}
+
+it('gives an email that is past, or off for the whole site, no switch, and says so', () => {
+  expect(lineOf({})).toBe('Reminds guests and the organizer. [on]')
+  expect(lineOf({ at: inHours(-5) })).toBe('Not sent')
+  expect(lineOf({ at: inHours(-5), sent: 7 })).toBe('Sent to 7 guests.')
+  expect(lineOf({ at: inHours(-23), over: true, on: false })).toBe('Not sent')
+  expect(lineOf({}, { status: 'cancelled' })).toBe('Not sent')
+  expect(lineOf({ offForSite: true })).toBe('Off for events like this')
+
+  const thanks = { reminder: 'thanks', at: null } as const
+  expect(lineOf(thanks, { overAt: inHours(-29 * 24) })).toContain('[on]')
+  expect(lineOf(thanks, { overAt: inHours(-31 * 24) })).toBe('Not sent')
 })
 
-function rowsOf(needsSeatLimit: boolean, off: OptionalMail[], event?: { id: string; timeZone: string }): string[] {
+it('keeps the switch of a reminder that would still go out if it were turned on', () => {
+  expect(lineOf({ at: inHours(-5), on: false })).toContain('[off]')
+})
+
+it('says what a reminder carries for this event, and who is left out', () => {
+  expect(lineOf({ reminder: 'hour' })).toBe('The ticket for the door. [on]')
+  expect(lineOf({ reminder: 'hour' }, { mode: 'online' })).toBe('The button to join. [on]')
+  expect(lineOf({}, {}, { asksStillComing: true })).toContain('“Still coming?”')
+  expect(lineOf({}, {}, { regularsSkipDay: true })).toContain('Regulars don’t get this one.')
+})
+
+function rowsOf(needsSeatLimit: boolean, off: OptionalMail[]): string[] {
   const reminders = optionalMails.map((reminder) => {
     return { reminder, on: !off.includes(reminder), offForSite: false, at: null, over: false, sent: 0 }
   })
-  const html = renderToStaticMarkup(
-    createElement(ReminderSwitches, { reminders, needsSeatLimit, action, ...(event && { event }) }),
-  )
+  const html = renderToStaticMarkup(createElement(ReminderSwitches, { reminders, needsSeatLimit, action }))
   return html.split('<li').slice(1)
 }
 
-it.each([undefined, { id: 'e', timeZone: 'UTC' }])('says in four rows which events need a seat limit: %o', (event) => {
+it('says in the site’s four rows which events need a seat limit', () => {
   const mentionsLimit = (needsSeatLimit: boolean) =>
-    rowsOf(needsSeatLimit, [], event).map((row) => row.includes('If seats are limited'))
+    rowsOf(needsSeatLimit, []).map((row) => row.includes('If seats are limited'))
 
   expect(mentionsLimit(true)).toEqual([true, true, false, false])
   expect(mentionsLimit(false)).toEqual([false, false, false, false])
@@ -43,5 +73,4 @@ it('lets the site change that at the first reminder that it affects', () => {
   expect(rowWithChoice(rowsOf(true, []))).toBe(0)
   expect(rowWithChoice(rowsOf(false, ['week']))).toBe(1)
   expect(rowWithChoice(rowsOf(true, ['week', 'day']))).toBe(-1)
-  expect(rowWithChoice(rowsOf(true, [], { id: 'e', timeZone: 'UTC' }))).toBe(-1)
 })

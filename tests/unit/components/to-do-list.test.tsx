@@ -10,7 +10,7 @@ const nothingElse = {
   answerStillMeeting: vi.fn(),
   toDos: [],
   suggestions: 0,
-  children: null,
+  actionItems: [],
 }
 const render = (lacksDailyCopy: boolean) =>
   renderToStaticMarkup(<ToDoList {...nothingElse} lacksDailyCopy={lacksDailyCopy} />)

@@ -1,21 +1,32 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
 import { DirectionsNotice } from '#app/organize/directions-notice.tsx'
-import { loadEventFigures } from '#app/organize/event-figures'
-import { EventOverviewCard } from '#app/organize/event-overview-card.tsx'
-import { CancelOrDeleteEvent, EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
-import { EventSummary } from '#components/events/overview/event-summary.tsx'
-import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
+import { notFoundPage, refusedPage } from '#app/organize/guard.tsx'
+import { loadGuestFigures, loadNextSteps, takesTopics } from '#app/organize/load-event-overview'
+import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
+import { EventDetails } from '#components/events/overview/event-details.tsx'
+import { EventMenu } from '#components/events/overview/event-menu.tsx'
+import { EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
+import { NextStepPanel } from '#components/events/overview/next-step-controls.tsx'
+import { OverviewGuests } from '#components/events/overview/overview-guests.tsx'
+import { OverviewTopics } from '#components/events/overview/overview-topics.tsx'
 import { RehearsalNotices } from '#components/events/overview/rehearsal-notices.tsx'
+import type { HelpSubject } from '#components/layout/help-sections.ts'
+import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import { OffersPlannedForEvent } from '#components/people/offers/planned-offers.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { getPublicTopicsOfEvent } from '#domains/board/queries'
+import { getCarryOverTopicTitles } from '#domains/board/queries-carry-over'
 import { getRehearsedEvents } from '#domains/board/queries-rehearsals'
 import { eventUrl } from '#domains/events/calendar/queries'
 import { previewDeleteOrUnpublish, previewEditOrStatusChange } from '#domains/events/changes/queries'
-import { getLatestGuests } from '#domains/events/guests/queries'
-import { getEvent, getEventWithGuestCounts } from '#domains/events/pages/queries'
+import { getEvent, getEventWithGuestCounts, type ManagedEvent } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
+import { getFeedbackComments } from '#domains/notes/feedback/feedback'
+import { getTopicCount } from '#domains/notes/feedback/turnout'
 import { getOffersForEvent } from '#domains/people/offers/queries'
+import type { Actor } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { publish, remove, restore, withdraw } from './actions.ts'
@@ -31,59 +42,79 @@ export default async function OrganizeEventPage({
   const found = await getEventWithGuestCounts(actor, id)
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
-  const edits = mayEditEvents(actor)
-  const now = new Date()
-  const past = event.overAt <= now
-  const restoring =
-    event.status === 'cancelled' ? await previewEditOrStatusChange(actor, id, { action: 'restore' }) : null
+  const view = await getEvent(actor, event.slug)
+  if (!view) return notFoundPage()
 
+  const edits = mayEditEvents(actor)
+  const past = event.overAt <= new Date()
+  const isPublished = event.status === 'published'
   const { done, directions } = await searchParams
   const success = done === 'published' && past ? 'published-past' : done
-  const view = await getEvent(actor, event.slug)
-  const figures = view ? await loadEventFigures(actor, event, view) : []
-  const title = (
-    <h1 className="heading-tight text-lead leading-tight wrap-anywhere sm:text-title">
-      <bdi>{event.title}</bdi>
-    </h1>
-  )
+  const guests = await loadGuestFigures(actor, event, view)
+  const parts = { actor, event, past }
 
   return (
-    <OrganizeEventLayout event={event} activePage="overview" edits={edits} now={now} done={success}>
-      {view ? (
-        <EventOverviewCard event={event} view={view} figures={figures}>
-          {title}
-        </EventOverviewCard>
-      ) : (
-        title
-      )}
-      <RehearsalNotices events={await getRehearsedEvents(id)} />
-      <DirectionsNotice directions={directions} place={event.place} savedId={id} />
-      {edits ? (
-        <EventStatusNotice
-          event={event}
-          past={past}
-          actions={{ publish, restore }}
-          restoring={restoring?.ok ? restoring.value : null}
-        />
-      ) : null}
-      <EventSummary
-        event={event}
-        past={past}
-        edits={edits}
-        url={eventUrl(event)}
-        figures={figures}
-        {...(await getLatestGuests(actor, id))}
-      />
+    <OrganizeEventLayout event={event} activePage="overview" help={helpSubjectOf(event, edits)} done={success}>
+      <div className="grid items-start gap-x-12 gap-y-6 lg:grid-cols-[minmax(0,1fr)_19rem]">
+        <div className="grid grid-cols-1 gap-4 *:my-0">
+          <RehearsalNotices events={await getRehearsedEvents(id)} />
+          <DirectionsNotice directions={directions} place={event.place} savedId={id} />
+          {edits ? <StatusNotice {...parts} /> : null}
+          {isPublished ? <NextStepPanel {...(await loadNextSteps(actor, event, view))} /> : null}
+          {isPublished ? <CopyableTextBox label={t('Link to the event')} text={eventUrl(event)} short /> : null}
+          {isPublished || event.parties.length > 0 ? <OverviewGuests eventId={id} guests={guests} /> : null}
+          {past ? <CommentsLink {...parts} /> : <Topics {...parts} />}
+        </div>
+        <EventDetails event={event} past={past} edits={edits} menu={edits ? <Menu {...parts} /> : null} />
+      </div>
       <OffersPlannedForEvent offers={await getOffersForEvent(actor, id)} />
-      {edits ? (
-        <CancelOrDeleteEvent
-          event={event}
-          past={past}
-          removing={await previewDeleteOrUnpublish(actor, event)}
-          withdraw={withdraw}
-          remove={remove}
-        />
-      ) : null}
     </OrganizeEventLayout>
+  )
+}
+
+function helpSubjectOf({ status }: ManagedEvent, edits: boolean): HelpSubject {
+  if (status === 'cancelled') return 'cancel'
+  return edits ? 'overview' : 'moderators-overview'
+}
+
+type PartProps = { actor: Actor; event: ManagedEvent; past: boolean }
+
+async function StatusNotice({ actor, event, past }: PartProps): Promise<ReactNode> {
+  const restoring =
+    event.status === 'cancelled' ? await previewEditOrStatusChange(actor, event.id, { action: 'restore' }) : null
+
+  return (
+    <EventStatusNotice
+      event={event}
+      past={past}
+      actions={{ publish, restore }}
+      restoring={restoring?.ok ? restoring.value : null}
+    />
+  )
+}
+
+async function Menu({ actor, event, past }: PartProps): Promise<ReactNode> {
+  const removing = await previewDeleteOrUnpublish(actor, event)
+  return <EventMenu {...{ event, past, removing, withdraw, remove }} />
+}
+
+async function Topics({ actor, event }: PartProps): Promise<ReactNode> {
+  const [count, board, leftOver] = await Promise.all([
+    getTopicCount(actor, event.id),
+    getPublicTopicsOfEvent(actor, event.id),
+    takesTopics(event, new Date()) ? getCarryOverTopicTitles(event.id) : [],
+  ])
+
+  return <OverviewTopics slug={event.slug} count={count} topics={board?.topics ?? []} leftOver={leftOver.length} />
+}
+
+async function CommentsLink({ actor, event }: PartProps): Promise<ReactNode> {
+  const { length: count } = await getFeedbackComments(actor, event.id)
+  if (count === 0) return null
+
+  return (
+    <TextLink href={paths.organizeComments(event.id)} className="justify-self-start">
+      {t('Read {count, plural, one {# comment} other {# comments}} from guests', { count })}
+    </TextLink>
   )
 }

@@ -1,11 +1,12 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { forbiddenPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { forbiddenPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { EventForm } from '#components/events/edit/event-form.tsx'
 import { eventCopyToFormValues, newEventFormDefaults } from '#components/events/edit/event-form-values.ts'
 import { privacyToFormValues } from '#components/events/series/series-form-values.ts'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { inheritedPrivacyText } from '#components/site/event-privacy-text.ts'
 import type { FormValues } from '#components/ui/form/form-state.ts'
 import { getCoverAndVenue } from '#domains/events/changes/cover-venue'
@@ -25,16 +26,18 @@ export const generateMetadata = (): Metadata => ({ title: t('Organize: new event
 export default async function NewEventPage({ searchParams }: PageProps<'/organize/events/new'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeNewEvent())
   if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can manage events.'))
-  const { from } = await searchParams
+  const { from, with: withRows } = await searchParams
   const copied = typeof from === 'string' && isId(from) ? await getEventWithGuestCounts(actor, from) : null
   const [site, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
   const values: FormValues = copied?.ok
-    ? { ...eventCopyToFormValues(copied.value), title: await getTitleForEventCopy(actor, copied.value.title) }
+    ? {
+        ...eventCopyToFormValues(withRows === 'none' ? { ...copied.value, with: [] } : copied.value),
+        title: await getTitleForEventCopy(actor, copied.value.title),
+      }
     : newEventFormDefaults(site.timeZone, last)
   const seriesPrivacy = await getPrivacyOfNewSeries(actor, values.copyOf)
   return (
-    <Page>
-      <OrganizeNav active="events" />
+    <OrganizePage active="events">
       <PageHeader
         kicker={copied?.ok ? t('Copy of {title}', { title: copied.value.title }) : null}
         title={t('New event')}
@@ -49,6 +52,6 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
         button={t('Save draft')}
         hint={t('Only organizers see it until you publish it.')}
       />
-    </Page>
+    </OrganizePage>
   )
 }

@@ -1,8 +1,9 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { DeadLinkTable } from '#components/resources/library-tables.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -43,8 +44,7 @@ export default async function DeadLinksPage({
         date: formatDay(lastAt, (await currentSite()).timeZone),
       })
   return (
-    <Page className="group/organize">
-      <OrganizeNav active="dead-links" />
+    <OrganizePage active="dead-links" className="group/organize">
       <SuccessNotice done={asked.done} />
       <PageHeader
         title={t('Dead links')}
@@ -85,6 +85,6 @@ export default async function DeadLinksPage({
         </Section>
       ) : null}
       <Pager page={page} pages={pages} href={paths.organizeDeadLinks} />
-    </Page>
+    </OrganizePage>
   )
 }

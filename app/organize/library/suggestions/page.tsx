@@ -1,10 +1,11 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { LinksFromBoardNotesTable } from '#components/board/dialogs/links-from-board-notes.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { FolderButtons, SuggestionFolders } from '#components/resources/suggestion-folders.tsx'
 import { SuggestedLinksFromNotes, SuggestionList } from '#components/resources/suggestion-lists.tsx'
@@ -31,8 +32,7 @@ export default async function SuggestionsPage({
   if (wanted && !folder) redirect(paths.organizeSuggestions())
   if (folder)
     return (
-      <Page className="group/organize">
-        <OrganizeNav active="suggestions" />
+      <OrganizePage active="suggestions" className="group/organize">
         <SuccessNotice done={query.done} />
         <PageHeader title={folder.name} />
         <div className="grid gap-6">
@@ -42,13 +42,12 @@ export default async function SuggestionsPage({
             <p className="text-muted">{t('These are the first {count}.', { count: ofImports.length })}</p>
           ) : null}
         </div>
-      </Page>
+      </OrganizePage>
     )
   const [ofNotes, pasted] = await Promise.all([getLinksOfNotes(actor), getNewUrlsFromBoards(actor)])
   const ofBoards = pasted.ok ? pasted.value : []
   return (
-    <Page className="group/organize">
-      <OrganizeNav active="suggestions" />
+    <OrganizePage active="suggestions" className="group/organize">
       <SuccessNotice done={query.done} />
       <PageHeader title={t('Suggestions')} />
       <div>
@@ -79,6 +78,6 @@ export default async function SuggestionsPage({
           </Section>
         ) : null}
       </div>
-    </Page>
+    </OrganizePage>
   )
 }

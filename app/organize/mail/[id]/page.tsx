@@ -1,8 +1,9 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { DeliveryStatusNotice } from '#components/mail/delivery-status.tsx'
 import { DeliveryStatusPoller } from '#components/mail/delivery-status-poller.tsx'
 import { SenderDnsRecords } from '#components/mail/sender-dns-records.tsx'
@@ -25,8 +26,7 @@ export default async function DeliveryStatusPage({ params }: PageProps<'/organiz
   const { kind, recipient, status, isHeld } = mail.value
   const open = (status === 'waiting' && !isHeld) || status === 'retrying'
   return (
-    <Page width="organize">
-      <OrganizeNav active="mail" />
+    <OrganizePage active="mail" width="organize">
       <PageHeader
         title={mailKindLabel(kind)}
         lead={tRich('To {recipient}', { recipient: <span className="wrap-anywhere">{recipient}</span> })}
@@ -43,6 +43,6 @@ export default async function DeliveryStatusPage({ params }: PageProps<'/organiz
           {t('Back to all emails')}
         </ButtonLink>
       </p>
-    </Page>
+    </OrganizePage>
   )
 }

@@ -1,10 +1,11 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
 import { stop, stopWaiting, write } from '#app/organize/message-actions'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { MessageEditor } from '#components/events/messages/message-editor.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { getMessage } from '#domains/events/messages/queries'
@@ -30,8 +31,7 @@ export default async function SubscriberMessagePage({
   const found = await getMessage(actor, { eventId: null, id, page: pageNumber.parse(page) }, readTopicTeaser)
   if (!found.ok) return refusedPage(found.failure)
   return (
-    <Page className="group/organize">
-      <OrganizeNav active="subscribers" />
+    <OrganizePage active="subscribers" className="group/organize">
       <SuccessNotice done={done} />
       <PageHeader
         title={t('Message to subscribers')}
@@ -52,6 +52,6 @@ export default async function SubscriberMessagePage({
         stop={stop}
         stopWaiting={stopWaiting}
       />
-    </Page>
+    </OrganizePage>
   )
 }

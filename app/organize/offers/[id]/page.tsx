@@ -1,9 +1,10 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { TalkWithRow } from '#components/events/talk-with-row.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { AssignOfferToEventForm } from '#components/people/offers/assign-offer-to-event-form.tsx'
@@ -54,8 +55,7 @@ export default async function OrganizeOfferPage({
   const event = talkEvent && (await getEventWithGuestCounts(actor, talkEvent.id))
   const row = event?.ok ? withRowsOf(event.value).find(({ offerId }) => offerId === id) : undefined
   return (
-    <Page width="organize" className="group/organize">
-      <OrganizeNav active="offers" />
+    <OrganizePage active="offers" width="organize" className="group/organize">
       <SuccessNotice done={done} />
       <PageHeader
         kicker={<OfferKindLabel kind={offer.kind} answers={offer.answers} />}
@@ -146,7 +146,7 @@ export default async function OrganizeOfferPage({
         </OfferMessages>
         <OfferNoteForm key={`note-${round}`} who={actor.id} id={id} action={note} />
       </Section>
-    </Page>
+    </OrganizePage>
   )
 }
 

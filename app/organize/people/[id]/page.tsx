@@ -1,10 +1,11 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { SeriesOfRegular } from '#components/events/series/series-of-regular.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { HideNameForm } from '#components/organize/hide-name-form.tsx'
 import { MakeOrganizerForm } from '#components/organize/make-organizer-form.tsx'
 import { TagsForm } from '#components/organize/person-tags.tsx'
@@ -77,8 +78,7 @@ export default async function PersonPage({
   )
 
   return (
-    <Page width="organize" className="group/organize">
-      <OrganizeNav active="people" />
+    <OrganizePage active="people" width="organize" className="group/organize">
       <SuccessNotice done={done} />
       <PageHeader title={name || t('No name yet')} />
       <LabeledDetailsList
@@ -149,7 +149,7 @@ export default async function PersonPage({
           deletesNext={then === 'delete'}
         />
       ) : null}
-    </Page>
+    </OrganizePage>
   )
 }
 

@@ -1,9 +1,10 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { forbiddenPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { forbiddenPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { AddPersonForm } from '#components/import/add-person-form.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { currentSite } from '#domains/site/cached-settings'
 import { isOrganizer } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
@@ -17,11 +18,10 @@ export default async function AddPersonPage(): Promise<ReactNode> {
   if (!isOrganizer(actor)) return forbiddenPage(t('Only organizers can add people.'))
   const site = await currentSite()
   return (
-    <Page width="organize">
-      <OrganizeNav active="people" />
+    <OrganizePage active="people" width="organize">
       <PageHeader title={t('Add someone')} lead={t('They’ll get invitations to your events.')} />
       <AddPersonForm action={add} who={actor.id} message={defaultMessage(actor.name, site.name)} />
-    </Page>
+    </OrganizePage>
   )
 }
 

@@ -1,8 +1,10 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
 import { answerQuestion } from '#app/organize/actions'
 import { DirectionsNotice } from '#app/organize/directions-notice.tsx'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { EndSeriesForm } from '#components/events/series/end-series-form.tsx'
 import { PublishSeriesDraftsNotice } from '#components/events/series/publish-drafts-notice.tsx'
 import { ResumeNotice } from '#components/events/series/resume-notice.tsx'
@@ -12,8 +14,7 @@ import { privacyToFormValues, seriesToFormValues } from '#components/events/seri
 import { describeSeriesPrivacy } from '#components/events/series/series-privacy.tsx'
 import { StillMeetingNotice } from '#components/events/series/still-meeting.tsx'
 import { TakeBreakForm } from '#components/events/series/take-break-form.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { openToAllText } from '#components/site/event-privacy-text.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
@@ -60,8 +61,7 @@ export default async function SeriesPage({
   const goesOn = activity === 'running' || activity === 'on-break'
 
   return (
-    <Page className="group/organize">
-      <OrganizeNav active="events" help="series" />
+    <OrganizePage active="events" help="series" className="group/organize">
       <SuccessNotice done={done} />
       <PageHeader
         kicker={t('Series')}
@@ -143,6 +143,6 @@ export default async function SeriesPage({
           </ConfirmButton>
         </SingleButtonForm>
       )}
-    </Page>
+    </OrganizePage>
   )
 }

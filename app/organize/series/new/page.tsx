@@ -1,10 +1,11 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { forbiddenPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { forbiddenPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
 import { newSeriesFormDefaults, privacyToFormValues } from '#components/events/series/series-form-values.ts'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { getCoverAndVenue } from '#domains/events/changes/cover-venue'
 import { getLatestEvent, getTitleForEventCopy } from '#domains/events/lists/queries'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
@@ -32,8 +33,7 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
   const values = newSeriesFormDefaults({ timeZone, today: localDateOf(new Date(), timeZone), last }, repeated)
   const privacy = await getPrivacyOfNewSeries(actor, repeated?.id)
   return (
-    <Page>
-      <OrganizeNav active="events" help="new-series" />
+    <OrganizePage active="events" help="new-series">
       <PageHeader
         kicker={repeated ? t('Repeats {title}', { title: repeated.title }) : null}
         title={t('New series')}
@@ -49,6 +49,6 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
         zones={zoneOptions()}
         button={t('Create series')}
       />
-    </Page>
+    </OrganizePage>
   )
 }

@@ -159,7 +159,7 @@ function reviewInvitationBlocks(eventId: string, newTitles: string[]): MailBlock
 
   return [
     { heading: t('New topics that you can add to it'), notes: newTitles },
-    { link: { label: t('Review the topics'), url } },
+    { link: { label: t('Review the topics'), url: env().siteUrl + paths.organizeNewTopics(eventId) } },
     { small: t('If you do nothing, the invitation goes out without them. You can also hold it there.') },
   ]
 }

@@ -56,6 +56,11 @@ export async function getRemindersNeedSeatLimit(actor: Actor): Promise<boolean> 
   return mayEditEvents(actor) && (await store.readMutedReminders()).includes('all-without-seat-limit')
 }
 
+/** Whether the reminder a day before this event asks “Still coming?”. False for all but organizers. */
+export async function getAsksStillComing(actor: Actor, eventId: string): Promise<boolean> {
+  return mayEditEvents(actor) && !(await store.hasFewerReminders(eventId))
+}
+
 /** Whether regulars get no reminder a day before this event, or without an id, before some event. False for all but organizers. */
 export async function getRegularsSkipDayReminder(actor: Actor, eventId: string | null): Promise<boolean> {
   return mayEditEvents(actor) && store.regularsSkipDayReminder(eventId)

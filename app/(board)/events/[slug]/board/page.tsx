@@ -136,7 +136,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         )
       }
       frequent={frequent}
-      actions={<OpenActionItems actions={actions} checkOff={moderates ? checkOff : null} folded />}
+      actions={<OpenActionItems actions={actions} checkOff={moderates ? checkOff : null} />}
       earlier={earlier}
       idea={typeof idea === 'string' ? idea : ''}
       whole={all !== undefined}

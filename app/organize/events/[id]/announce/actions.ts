@@ -10,8 +10,9 @@ import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text/schemas'
 
+/** Adding the topics is a save, so that a typed note isn't lost. */
 const announcementForm = z.preprocess(
-  (values: FormValues) => ({ ...values, action: values.intent ?? 'send' }),
+  (values: FormValues) => ({ ...values, action: values.intent === 'add-topics' ? 'save' : (values.intent ?? 'send') }),
   announcementBody.extend({ id }),
 )
 
@@ -19,10 +20,12 @@ const announcementForm = z.preprocess(
 export async function announce(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, announcementForm, {
     command: (actor, input) => announceEvent(actor, input.id, input),
-    done: ({ id, action }) =>
-      action === 'send' || action === 'send-late'
-        ? redirect(`${paths.organizeEvent(id)}?done=announced`)
-        : redirectWithConfirmation(paths.organizeAnnounce(id), action === 'try' ? 'message-tried' : 'saved'),
+    done: ({ id, action }) => {
+      if (action === 'send' || action === 'send-late') redirect(`${paths.organizeEvent(id)}?done=announced`)
+
+      const saved = form.get('intent') === 'add-topics' ? 'topics-accepted' : 'saved'
+      redirectWithConfirmation(paths.organizeAnnounce(id), action === 'try' ? 'message-tried' : saved)
+    },
   })
 }
 

@@ -1,24 +1,21 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
-import { AnnouncementStatus } from '#app/organize/events/[id]/announcement-status.tsx'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
 import { saveLimit } from '#app/organize/mail-limit-actions'
-import { AcceptTopicsCard } from '#components/events/messages/accept-topics-card.tsx'
-import { InviteSubscribersCard } from '#components/events/messages/invite-subscribers-card.tsx'
-import { EventNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
+import { announcementStatusText, isSentByHand } from '#components/events/messages/announcement-texts.ts'
+import { InvitationForm, type InvitationStage } from '#components/events/messages/invitation-form.tsx'
+import { AddTopicsButton, NewTopics } from '#components/events/messages/new-topics.tsx'
 import { EmailsPerDayForm } from '#components/mail/emails-per-day-form.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { SendingForecastNotice } from '#components/mail/sending-forecast-notice.tsx'
-import { SuccessNotice } from '#components/organize/success-notice.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { cx } from '#components/ui/cx.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { getAnnouncement, getTopicsToAccept } from '#domains/events/invitations/queries'
+import { type AnnouncementState, getAnnouncement, getTopicsToAccept } from '#domains/events/invitations/queries'
 import { getEventMailForecast } from '#domains/events/invitations/queries-forecast'
 import { getShouldAskForLimit } from '#domains/mail/daily-limit'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
@@ -37,82 +34,96 @@ export default async function AnnouncePage({
   const found = await getAnnouncement(actor, id, readTopicTeaser)
   if (!found.ok) return refusedPage(found.failure)
   const { event, announcement, mail, topics } = found.value
-  const recipients =
-    announcement.state === 'open' ? announcement.recipients : announcement.state === 'sent' ? announcement.late : 0
+  const recipients = recipientsOf(announcement)
+  const stage = stageOf(announcement)
 
   const sendsAt = announcement.state === 'open' ? announcement.sendsAt : null
   const forecast = await getEventMailForecast(event, recipients, sendsAt)
-  const asksForLimit = await getShouldAskForLimit(actor)
-
   const toAccept = await getTopicsToAccept(actor, id, readTopicTeaser)
-  // Sending an invitation by hand accepts its topics too, so Send is then the main button.
-  const isSentByHand = announcement.state === 'open' && recipients > 0 && !announcement.sendsAt && !announcement.held
+  const newTopics = toAccept && <NewTopics slug={event.slug} titles={toAccept.newTitles} />
+  const hasForm = announcement.state === 'open' || recipients > 0
 
   return (
-    <Page width="organize" className="group/organize">
-      <EventNav event={event} active="messages" help="invitation" edits />
-      <SuccessNotice done={(await searchParams).done} />
-      <PageHeader
-        kicker={t('Tell subscribers')}
-        title={event.title}
-        actions={
-          <ButtonLink href={paths.organizeEvent(id)} variant="secondary" size="small">
-            {t('Back to the event')}
-          </ButtonLink>
-        }
-      />
-      {/* Send stays in sight within this element. */}
-      <div>
-        <p className="mb-6">
-          <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />
-        </p>
-        <div className="mb-6 max-w-[46rem] empty:hidden">
-          <SendingForecastNotice forecast={forecast} />
-        </div>
-        {asksForLimit ? (
-          <Card as="section" className="mb-6 max-w-[46rem]">
-            <h2 className="mb-3 text-lead">{t('Say how many emails a day your plan allows')}</h2>
-            <EmailsPerDayForm saved={null} eventId={id} action={saveLimit} />
-          </Card>
-        ) : null}
-        {toAccept ? (
-          <AcceptTopicsCard event={event} topics={toAccept} isMainAction={!isSentByHand} action={acceptTopics} />
-        ) : null}
-        {announcement.state === 'open' && (announcement.sendsAt || announcement.held) ? (
-          <SingleButtonForm
-            key={String(announcement.held)}
-            action={announce}
-            fields={{ id, intent: announcement.held ? 'resume' : 'hold' }}
-            className="mb-6"
-          >
-            <SubmitButton variant="secondary">
-              {announcement.held ? t('Resume the schedule') : t('Hold the invitation')}
-            </SubmitButton>
-            {announcement.held ? (
-              <p className="mt-2 text-fine text-muted">{t('If its day has passed, it goes out within minutes.')}</p>
-            ) : null}
-          </SingleButtonForm>
-        ) : null}
-        <MailPreview mail={mail} />
-        <p className="mt-3 mb-8 text-fine text-muted wrap-anywhere">
-          {mail.replyTo
-            ? t('Replies go to {email}.', { email: mail.replyTo })
-            : tRich('To get replies, <link>add a contact address</link>.', {
-                link: <TextLink href={paths.organizeSettings()} />,
-              })}
-        </p>
-        {announcement.state === 'open' || recipients > 0 ? (
-          <div className={cx('contents', toAccept && !isSentByHand && 'second-choice')}>
-            <InviteSubscribersCard
+    <OrganizeEventLayout event={event} activePage="messages" help="invitation" done={(await searchParams).done}>
+      <div className="grid grid-cols-1 items-start gap-x-12 gap-y-8 lg:grid-cols-2">
+        <section className="invitation-steps">
+          <div className="invitation-start">
+            <h2 className="text-lead leading-tight">{t('Invitation')}</h2>
+            {isSentByHand(announcement) ? null : (
+              <p className="fact mt-1">{announcementStatusText(announcement, event.timeZone)}</p>
+            )}
+          </div>
+          {(await getShouldAskForLimit(actor)) ? <LimitQuestion eventId={id} /> : null}
+          {hasForm ? (
+            <InvitationForm
               who={actor.id}
               values={{ id, topics, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
-              recipients={recipients}
-              late={announcement.state === 'sent'}
+              {...{ stage, recipients }}
+              hasNewTopics={toAccept !== null}
               action={announce}
-            />
-          </div>
-        ) : null}
+            >
+              <SendingForecastNotice forecast={forecast} />
+              {newTopics}
+            </InvitationForm>
+          ) : null}
+          {toAccept && !hasForm ? (
+            <SingleButtonForm action={acceptTopics} fields={{ id, topics: toAccept.hashes }} className="contents">
+              {newTopics}
+              <AddTopicsButton isMain />
+            </SingleButtonForm>
+          ) : null}
+          {stage === 'scheduled' || stage === 'held' ? <HoldOrResume eventId={id} isHeld={stage === 'held'} /> : null}
+        </section>
+        <div>
+          <MailPreview mail={mail} />
+          <p className="mt-3 text-fine text-muted wrap-anywhere">
+            {mail.replyTo
+              ? t('Replies go to {email}.', { email: mail.replyTo })
+              : tRich('To get replies, <link>add a contact address</link>.', {
+                  link: <TextLink href={paths.organizeSettings()} />,
+                })}
+          </p>
+        </div>
       </div>
-    </Page>
+    </OrganizeEventLayout>
+  )
+}
+
+function recipientsOf(announcement: AnnouncementState): number {
+  if (announcement.state === 'closed') return 0
+  return announcement.state === 'open' ? announcement.recipients : announcement.late
+}
+
+/** An invitation that can no longer be sent has no form, and counts as sent. */
+function stageOf(announcement: AnnouncementState): InvitationStage {
+  if (announcement.state !== 'open') return 'sent'
+  if (announcement.held) return 'held'
+
+  return announcement.sendsAt ? 'scheduled' : 'by-hand'
+}
+
+function LimitQuestion({ eventId }: { eventId: string }): ReactNode {
+  return (
+    <Card as="section" size="small">
+      <h3 className="mb-3 text-lead leading-tight">{t('Say how many emails a day your plan allows')}</h3>
+      <EmailsPerDayForm saved={null} eventId={eventId} action={saveLimit} />
+    </Card>
+  )
+}
+
+function HoldOrResume({ eventId, isHeld }: { eventId: string; isHeld: boolean }): ReactNode {
+  return (
+    <SingleButtonForm
+      key={String(isHeld)}
+      action={announce}
+      fields={{ id: eventId, intent: isHeld ? 'resume' : 'hold' }}
+    >
+      <SubmitButton variant="secondary" size="small">
+        {isHeld ? t('Resume the schedule') : t('Hold the invitation')}
+      </SubmitButton>
+      {isHeld ? (
+        <p className="mt-2 text-fine text-muted">{t('If its day has passed, it goes out within minutes.')}</p>
+      ) : null}
+    </SingleButtonForm>
   )
 }

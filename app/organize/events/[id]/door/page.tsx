@@ -1,14 +1,16 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
+import { OrganizeFrame } from '#app/organize/organize-frame.tsx'
 import { CheckInList } from '#components/events/check-in/check-in-list.tsx'
 import { CodeForOtherDay } from '#components/events/check-in/code-for-other-day.tsx'
 import { ScannedGuest } from '#components/events/check-in/scanned-guest.tsx'
-import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { getCheckInList, getOtherDayScan } from '#domains/events/check-in/queries'
 import { walkInsOpenAt } from '#domains/events/check-in/rules'
 import { getCheckInEvent } from '#domains/events/pages/queries'
-import { mayEditEvents, maySeeGuests } from '#domains/events/policy'
+import { mayEditEvents } from '#domains/events/policy'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { tick } from './actions.ts'
@@ -27,24 +29,20 @@ export default async function DoorPage({
 
   const now = new Date()
   const otherDay = scanned === undefined ? null : await getOtherDayScan(actor, id, now)
-  if (otherDay) return <CodeForOtherDay {...otherDay} personId={scannedId} />
+  if (otherDay)
+    return (
+      <OrganizeFrame active="events" help="door">
+        <CodeForOtherDay {...otherDay} personId={scannedId} />
+      </OrganizeFrame>
+    )
 
   const [event, door] = await Promise.all([getCheckInEvent(actor, id), getCheckInList(actor, id)])
   if (!event.ok) return refusedPage(event.failure)
   if (!door.ok) return refusedPage(door.failure)
   const { guests } = door.value
-  const { status, moderators } = event.value
-  const isHost = !maySeeGuests(actor, { status, moderatorIds: moderators.map((one) => one.id) })
   const opensAt = walkInsOpenAt(event.value)
   return (
-    <OrganizeEventLayout
-      event={event.value}
-      activePage="door"
-      edits={mayEditEvents(actor)}
-      now={now}
-      done={undefined}
-      hidesNav={isHost}
-    >
+    <OrganizeEventLayout event={event.value} activePage="door">
       {scanned === undefined ? null : (
         <ScannedGuest
           action={tick}

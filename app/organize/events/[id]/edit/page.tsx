@@ -1,12 +1,15 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { forbiddenPage, refusedPage } from '#app/organize/guard.tsx'
+import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { EventForm } from '#components/events/edit/event-form.tsx'
 import { eventToFormValues } from '#components/events/edit/event-form-values.ts'
-import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { getCoverAndVenue } from '#domains/events/changes/cover-venue'
 import { getEventWithGuestCounts, type ManagedEvent } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
+import { isPublishedAndUpcoming } from '#domains/events/rules-status'
 import { paths } from '#lib/paths'
 import { zoneOptions } from '#lib/time/zone-input'
 import { t } from '#lib/translation/t'
@@ -27,7 +30,20 @@ export default async function EditEventPage({
   const now = new Date()
   const place = event.mode === 'online' ? null : event.place
   return (
-    <OrganizeEventLayout event={event} activePage="edit" edits now={now} done={(await searchParams).done}>
+    <OrganizeEventLayout event={event} activePage="edit" done={(await searchParams).done}>
+      <div className="mb-4 flex flex-wrap items-center gap-2">
+        <h2 className="me-auto text-lead">{t('Edit event')}</h2>
+        {event.seriesId ? null : (
+          <ButtonLink href={paths.organizeNewSeries(id)} variant="secondary" size="small">
+            {t('Repeat event')}
+          </ButtonLink>
+        )}
+        {isPublishedAndUpcoming(event, now) ? (
+          <ButtonLink href={paths.organizeCancel(id)} variant="secondary" size="small">
+            {t('Cancel event')}
+          </ButtonLink>
+        ) : null}
+      </div>
       <EventForm
         who={actor.id}
         action={saveEvent}

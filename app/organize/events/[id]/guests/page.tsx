@@ -1,13 +1,12 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { RsvpsAwaitingApproval } from '#components/events/guests/approvals.tsx'
 import { AttendanceLine } from '#components/events/guests/attendance-line.tsx'
-import { countSeatsTaken } from '#components/events/guests/guest-counts.ts'
-import { AddGuestForm, RemoveGuestForm } from '#components/events/guests/guest-forms.tsx'
-import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
+import { RemoveGuestForm } from '#components/events/guests/guest-forms.tsx'
 import { Section } from '#components/layout/page.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { getWalkIns } from '#domains/events/check-in/queries'
 import {
@@ -24,7 +23,7 @@ import { mayEditEvents } from '#domains/events/policy'
 import type { EventStatus } from '#domains/events/rules-status'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { add, approve, decline, remove, seat } from './actions.ts'
+import { approve, decline, remove } from './actions.ts'
 import { GuestList } from './guest-list.tsx'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: guests'), robots: { index: false } })
@@ -45,8 +44,7 @@ export default async function GuestsPage({
   const guestToRemove = await getRemovableGuest(actor, id, asked.remove)
   const now = new Date()
   const past = event.overAt <= now
-  const edits = mayEditEvents(actor)
-  const mayChangeGuests = edits && !past && event.status === 'published'
+  const mayChangeGuests = mayEditEvents(actor) && !past && event.status === 'published'
   const walkIns = await getWalkIns(actor, id)
   const onlyOnBoard = await getNamesOnlyOnBoard(actor, id)
   const total = await getAttendanceSoFar(actor, id)
@@ -54,7 +52,7 @@ export default async function GuestsPage({
   const toApprove = past || guestToRemove ? [] : await getGuestsToApprove(actor, id)
   const { search: q, show, sort, page } = listQuery
   return (
-    <OrganizeEventLayout event={event} activePage="guests" edits={edits} now={now} done={asked.done}>
+    <OrganizeEventLayout event={event} activePage="guests" done={asked.done}>
       <RsvpsAwaitingApproval
         event={event}
         guests={toApprove}
@@ -81,24 +79,16 @@ export default async function GuestsPage({
           />
         </Section>
       ) : null}
-      {mayChangeGuests ? <AddGuestForm action={add} eventId={id} separate={event.separateSeats} /> : null}
+      <GuestList
+        {...{ event, past, mayChangeGuests, listQuery, asked, guests }}
+        emptyText={emptyGuestListText(event.status, past)}
+      />
       <AttendanceLine withRsvp={guests.counts.came} total={total} past={past} />
       {onlyOnBoard.length > 0 ? (
-        <p className="mb-4 wrap-anywhere">
+        <p className="mt-6 wrap-anywhere">
           {tRich('Also on the board: {names}', { names: <bdi>{onlyOnBoard.join(', ')}</bdi> })}
         </p>
       ) : null}
-      <GuestList
-        eventId={id}
-        zone={event.timeZone}
-        past={past}
-        listQuery={listQuery}
-        asked={asked}
-        guests={guests}
-        seatsTaken={countSeatsTaken(event)}
-        seat={mayChangeGuests ? seat : null}
-        emptyText={emptyGuestListText(event.status, past)}
-      />
       {guests.unconfirmed > 0 && !past ? (
         <p className="mt-6 text-muted">
           {t(
@@ -111,11 +101,6 @@ export default async function GuestsPage({
         <p className="mt-6 wrap-anywhere">
           {tRich('Came without an RSVP: {names}', { names: <bdi>{walkIns.map(({ name }) => name).join(', ')}</bdi> })}
         </p>
-      ) : null}
-      {edits && event.status === 'published' ? (
-        <ButtonLink href={paths.organizeImport(id)} variant="secondary" size="small" className="mt-6">
-          {t('Import guests')}
-        </ButtonLink>
       ) : null}
     </OrganizeEventLayout>
   )

@@ -1,7 +1,8 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
-import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { EventRoles } from '#components/events/roles/event-roles.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
@@ -28,13 +29,7 @@ export default async function RolesPage({
   const edits = mayEditEvents(actor)
   const absent = await getAbsentModerators(actor, id)
   return (
-    <OrganizeEventLayout
-      event={event.value}
-      activePage="moderators"
-      edits={edits}
-      now={new Date()}
-      done={(await searchParams).done}
-    >
+    <OrganizeEventLayout event={event.value} activePage="moderators" done={(await searchParams).done}>
       {absent.map((name) => (
         <Notice
           key={name}

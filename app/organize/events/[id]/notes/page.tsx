@@ -1,10 +1,10 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
 import { LinkedInPost } from '#components/events/messages/linkedin-post.tsx'
-import { EventNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesWorkspace } from '#components/notes/notes-editor.tsx'
 import { SharedLink } from '#components/notes/shared-link.tsx'
 import { WaitingEmailsNotice } from '#components/notes/waiting-emails-notice.tsx'
@@ -12,10 +12,7 @@ import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { FlashMessage } from '#components/ui/flash-message.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { getEventWithGuestCounts } from '#domains/events/pages/queries'
-import { mayEditEvents } from '#domains/events/policy'
 import { getThankYouRecipientCount } from '#domains/events/reminders/queries'
-import { meetingOpensAt } from '#domains/events/rules-meeting-time'
 import { isPast } from '#domains/events/view'
 import { getBoardPrivacyInfo } from '#domains/notes/board-privacy'
 import { getTextHistory } from '#domains/notes/editing/autosave-and-history'
@@ -24,7 +21,6 @@ import type { NotesVisibility } from '#domains/notes/view'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
 import { paths } from '#lib/paths'
-import { formatDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 import { begin, closeBoard, sendNow, stopSharing, writeNotes } from './actions.ts'
 
@@ -62,62 +58,35 @@ export default async function EditNotesPage({
   const actor = await requireMember(paths.organizeNotes(id))
   const editorData = await getNotesForEditor(actor, id)
   if (!editorData.ok) return refusedPage(editorData.failure)
-  const { event, notes, mayPublish, hiddenWords, recap, sharedUrl } = editorData.value
-  // Note-takers may not open the event's other Organize pages, so they get no navigation.
-  const managesEvent = (await getEventWithGuestCounts(actor, id)).ok
+  const { event, notes, hiddenWords, recap, sharedUrl } = editorData.value
   const { done, at } = await searchParams
   const site = await currentSite()
   const membersOnly = isMembersOnly(site)
   const thanks = await getThankYouRecipientCount(actor, id)
   const isOver = isPast(event, new Date())
   const confirmation = confirmationOf(done, membersOnly)
-  const isBeforeMeeting = notes !== null && new Date() < meetingOpensAt(event)
   return (
-    <Page>
-      {managesEvent ? (
-        <EventNav
-          event={event}
-          active="notes"
-          edits={mayEditEvents(actor)}
-          help={notes?.visibility === 'published' ? 'published-notes' : 'notes'}
-        />
-      ) : null}
+    <OrganizeEventLayout
+      event={event}
+      activePage="notes"
+      help={notes?.visibility === 'published' ? 'published-notes' : 'notes'}
+    >
       {confirmation ? <FlashMessage key={String(at)} title={confirmation} className="mb-8" /> : null}
-      <PageHeader
-        kicker={`${t('Notes')} · ${formatDay(new Date(event.startsAt), event.timeZone)}`}
-        title={event.title}
-        lead={
-          notes ? (
-            <Badge tone={notes.visibility === 'draft' ? 'quiet' : 'yes'}>{labelsOf(notes.visibility).badge}</Badge>
-          ) : null
-        }
-        actions={
-          <>
-            {notes ? (
-              <ButtonLink
-                href={sharedUrl ?? paths.notes(event.slug)}
-                plain={sharedUrl !== null}
-                variant="secondary"
-                size="small"
-              >
-                {labelsOf(notes.visibility).view}
-              </ButtonLink>
-            ) : null}
-            {isBeforeMeeting ? (
-              <ButtonLink href={paths.board(event.slug)} variant="secondary" size="small">
-                {t('Open the board')}
-              </ButtonLink>
-            ) : null}
-            <ButtonLink
-              href={mayPublish ? paths.organizeEvent(event.id) : paths.event(event.slug)}
-              variant="secondary"
-              size="small"
-            >
-              {t('Back to the event')}
-            </ButtonLink>
-          </>
-        }
-      />
+      {notes ? (
+        <div className="mb-5 flex flex-wrap items-center gap-3">
+          <h2 className="text-lead">{t('Notes')}</h2>
+          <Badge tone={notes.visibility === 'draft' ? 'quiet' : 'yes'}>{labelsOf(notes.visibility).badge}</Badge>
+          <ButtonLink
+            href={sharedUrl ?? paths.notes(event.slug)}
+            plain={sharedUrl !== null}
+            variant="secondary"
+            size="small"
+            className="ms-auto"
+          >
+            {labelsOf(notes.visibility).view}
+          </ButtonLink>
+        </div>
+      ) : null}
       {sharedUrl ? <SharedLink url={sharedUrl} event={event} stopSharing={stopSharing} /> : null}
       {notes ? (
         <ResetOnSave at={at}>
@@ -166,6 +135,6 @@ export default async function EditNotesPage({
           open={done === 'published'}
         />
       ) : null}
-    </Page>
+    </OrganizeEventLayout>
   )
 }

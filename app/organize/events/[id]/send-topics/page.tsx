@@ -1,7 +1,8 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
-import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
+import { requireMember } from '#app/guard'
+import { forbiddenPage, refusedPage } from '#app/organize/guard.tsx'
+import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { SendingForecastNotice } from '#components/mail/sending-forecast-notice.tsx'
@@ -33,7 +34,7 @@ export default async function SendTopicsPage({
   const forecast = offer.ok ? await getEventMailForecast(offer.value.event, offer.value.recipients) : null
 
   return (
-    <OrganizeEventLayout event={event.value} activePage="messages" edits now={new Date()} done={undefined}>
+    <OrganizeEventLayout event={event.value} activePage="messages">
       <Section title={t('Send the topics')}>
         {offer.ok ? (
           <>

@@ -1,9 +1,10 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { forbiddenPage, refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { entryFormValuesOf, newEntryFormValues } from '#components/resources/library-form-values.ts'
 import { LibraryPageForm } from '#components/resources/library-page-form.tsx'
@@ -35,8 +36,7 @@ export default async function EditEntryPage({
   if (id === 'new') {
     const today = localDateOf(new Date(), (await currentSite()).timeZone)
     return (
-      <Page>
-        <OrganizeNav active="library" help="library-page" />
+      <OrganizePage active="library" help="library-page">
         <SuccessNotice done={done} />
         <PageHeader
           title={t('New page')}
@@ -52,15 +52,14 @@ export default async function EditEntryPage({
             status="draft"
           />
         </ResetOnSave>
-      </Page>
+      </OrganizePage>
     )
   }
   const entry = await getEntryForEditor(actor, id)
   if (!entry.ok) return refusedPage(entry.failure)
   const { title, status, slug } = entry.value
   return (
-    <Page className="group/organize">
-      <OrganizeNav active="library" help="library-page" />
+    <OrganizePage active="library" help="library-page" className="group/organize">
       <SuccessNotice done={done} />
       <PageHeader
         title={title}
@@ -86,6 +85,6 @@ export default async function EditEntryPage({
           list={returnPath.parse(list) ?? ''}
         />
       </ResetOnSave>
-    </Page>
+    </OrganizePage>
   )
 }

@@ -1,8 +1,9 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { forbiddenPage, refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { resourceFormValuesOf } from '#components/resources/library-form-values.ts'
 import { ResourceForm } from '#components/resources/resource-form.tsx'
@@ -41,8 +42,7 @@ export default async function EditResourcePage({
   const like = searchText.parse(asked.q) || resource.value.title
   const lookalikes = await getPossibleDuplicates(actor, id, like)
   return (
-    <Page className="group/organize">
-      <OrganizeNav active="library" />
+    <OrganizePage active="library" className="group/organize">
       <SuccessNotice done={asked.done} />
       <PageHeader
         title={resource.value.title}
@@ -84,7 +84,7 @@ export default async function EditResourcePage({
           </ConfirmButton>
         </SingleButtonForm>
       </Section>
-    </Page>
+    </OrganizePage>
   )
 }
 
@@ -107,8 +107,7 @@ async function NewResourcePage({ actor, url }: Props): Promise<ReactNode> {
     />
   )
   return (
-    <Page>
-      <OrganizeNav active="library" />
+    <OrganizePage active="library">
       <PageHeader
         title={t('Add a resource')}
         lead={t('A book, a talk, a tool: something that came up and is worth people’s time.')}
@@ -126,6 +125,6 @@ async function NewResourcePage({ actor, url }: Props): Promise<ReactNode> {
           <Section title={t('Or enter it yourself')}>{form}</Section>
         </>
       )}
-    </Page>
+    </OrganizePage>
   )
 }

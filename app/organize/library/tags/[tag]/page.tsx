@@ -1,9 +1,10 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { forbiddenPage, notFoundPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { forbiddenPage, notFoundPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { PageHeader, Section } from '#components/layout/page.tsx'
 import { TagForm } from '#components/resources/tag-form.tsx'
 import { tagFormValuesOf } from '#components/resources/tag-form-values.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -27,8 +28,7 @@ export default async function EditTagPage({ params }: PageProps<'/organize/libra
   if (!tag) return notFoundPage(t('Nothing in the library has that tag.'))
 
   return (
-    <Page>
-      <OrganizeNav active="library" help="tag" />
+    <OrganizePage active="library" help="tag">
       <PageHeader
         kicker={t('Tag')}
         title={tag.name}
@@ -61,6 +61,6 @@ export default async function EditTagPage({ params }: PageProps<'/organize/libra
           </ConfirmButton>
         </SingleButtonForm>
       </Section>
-    </Page>
+    </OrganizePage>
   )
 }

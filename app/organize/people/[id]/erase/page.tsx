@@ -1,8 +1,9 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { PageHeader } from '#components/layout/page.tsx'
 import { ErasePersonForm } from '#components/organize/erase-person-form.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -21,8 +22,7 @@ export default async function ErasePage({ params }: PageProps<'/organize/people/
   if (!person.ok) return refusedPage(person.failure)
   const { name, email } = person.value
   return (
-    <Page width="organize">
-      <OrganizeNav active="people" help="erase" />
+    <OrganizePage active="people" help="erase" width="organize">
       <PageHeader
         kicker={t('Erase their data')}
         title={name || t('No name yet')}
@@ -34,7 +34,7 @@ export default async function ErasePage({ params }: PageProps<'/organize/people/
           {t('Back to this person')}
         </ButtonLink>
       </p>
-    </Page>
+    </OrganizePage>
   )
 }
 

@@ -1,10 +1,11 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
 import { stop, stopWaiting, takeOff, write } from '#app/organize/message-actions'
+import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { MessageEditor } from '#components/events/messages/message-editor.tsx'
 import { OnRsvpPageNotice } from '#components/events/messages/on-rsvp-page-notice.tsx'
-import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { getMessage } from '#domains/events/messages/queries'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
@@ -28,7 +29,7 @@ export default async function MessagePage({
   const event = await getEventWithGuestCounts(actor, eventId)
   if (!event.ok) return refusedPage(event.failure)
   return (
-    <OrganizeEventLayout event={event.value} activePage="messages" edits now={new Date()} done={done}>
+    <OrganizeEventLayout event={event.value} activePage="messages" done={done}>
       {found.value.onRsvpPage ? <OnRsvpPageNotice id={id} eventId={eventId} takeOff={takeOff} /> : null}
       <MessageEditor
         key={String(at)}

@@ -1,10 +1,10 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { refusedPage, requireMember } from '#app/guard'
-import { EventNav } from '#components/layout/organize-nav.tsx'
-import { Page, PageHeader } from '#components/layout/page.tsx'
+import { requireMember } from '#app/guard'
+import { refusedPage } from '#app/organize/guard.tsx'
+import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
+import { Section } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { getThankYouPreview } from '#domains/notes/emails/queries-preview'
 import { paths } from '#lib/paths'
@@ -20,29 +20,21 @@ export default async function ThankYouPreviewPage({
   const preview = await getThankYouPreview(actor, id)
   if (!preview.ok) return refusedPage(preview.failure)
 
-  const { title, slug, mail } = preview.value
+  const { slug, mail } = preview.value
   return (
-    <Page>
-      <EventNav event={{ id, slug }} active="notes" help="thank-you" edits />
-      <PageHeader
-        kicker={t('Thank-you')}
-        title={title}
-        actions={
-          <ButtonLink href={paths.organizeNotes(id)} variant="secondary" size="small">
-            {t('Back to the notes')}
-          </ButtonLink>
-        }
-      />
-      {mail ? (
-        <div className="max-w-[46rem]">
-          <MailPreview mail={mail} />
-          <p className="mt-3 text-fine text-muted">
-            {t('Each guest gets their own links. People who asked for the notes get their text instead.')}
-          </p>
-        </div>
-      ) : (
-        <EmptyState>{t('This event has no notes yet.')}</EmptyState>
-      )}
-    </Page>
+    <OrganizeEventLayout event={{ id, slug }} activePage="notes" help="thank-you">
+      <Section title={t('Thank-you')}>
+        {mail ? (
+          <div className="max-w-[46rem]">
+            <MailPreview mail={mail} />
+            <p className="mt-3 text-fine text-muted">
+              {t('Each guest gets their own links. People who asked for the notes get their text instead.')}
+            </p>
+          </div>
+        ) : (
+          <EmptyState>{t('This event has no notes yet.')}</EmptyState>
+        )}
+      </Section>
+    </OrganizeEventLayout>
   )
 }

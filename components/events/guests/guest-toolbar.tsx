@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { FilterLinks } from '#components/organize/filter-links.tsx'
+import { ListToolbar } from '#components/organize/list-toolbar.tsx'
 import { ListSearchForm } from '#components/search/list-search-form.tsx'
 import {
   type GuestListFilter,
@@ -23,7 +23,6 @@ const filterLabels = (past: boolean): Record<GuestListFilter, string> => ({
   came: past ? t('Came') : t('Here'),
   absent: past ? t('No-shows') : t('Not here yet'),
 })
-const alwaysShownFilters: readonly GuestListFilter[] = ['all', 'going', 'waitlisted', 'cancelled']
 
 type Props = {
   eventId: string
@@ -40,10 +39,12 @@ type Props = {
   past: boolean
   /** Whether the viewer sees email addresses. */
   addresses: boolean
+  /** The toolbar's action and menu. */
+  children: ReactNode
 }
 
 /** Searches and filters the guest list. Plain forms and links, which work without JavaScript. */
-export function GuestFilter({
+export function GuestToolbar({
   eventId,
   listQuery,
   typed,
@@ -53,6 +54,7 @@ export function GuestFilter({
   inviteeFilter,
   past,
   addresses,
+  children,
 }: Props): ReactNode {
   const { search: q, sort } = listQuery
   const show = inviteeFilter?.show ?? listQuery.show
@@ -66,9 +68,9 @@ export function GuestFilter({
     current: each === show,
   })
 
-  const ofRsvps = guestListFilters
-    .filter((each) => each === show || counts[each] > 0 || alwaysShownFilters.includes(each))
-    .map((each) => link(each, filterLabels(past)[each], each === 'going' ? seatsTaken : counts[each]))
+  const ofRsvps = guestListFilters.map((each) =>
+    link(each, filterLabels(past)[each], each === 'going' ? seatsTaken : counts[each]),
+  )
 
   // “Can’t make it” includes the canceled RSVPs. If it has no one else, it would repeat their filter.
   const listedAlready = { declined: counts.cancelled, unanswered: 0 }
@@ -77,24 +79,21 @@ export function GuestFilter({
     return each === show || count > listedAlready[answer] ? [link(each, answerLabel(answer), count)] : []
   })
 
+  const isEmpty = counts.all === 0 && !inviteeCounts?.invited
+  const search = (
+    <ListSearchForm
+      label={addresses ? t('Search by name or email address') : t('Search by name')}
+      typed={typed}
+      filter={{ similar: similar && !inviteeFilter, problem: null }}
+      action={paths.organizeGuests(eventId)}
+      otherFilters={Object.fromEntries(Object.entries(otherFilters).filter(([, value]) => value))}
+      all={href({ q: '' })}
+    />
+  )
+
   return (
-    <>
-      <ListSearchForm
-        label={addresses ? t('Search by name or email address') : t('Search by name')}
-        typed={typed}
-        filter={{ similar: similar && !inviteeFilter, problem: null }}
-        action={paths.organizeGuests(eventId)}
-        otherFilters={Object.fromEntries(Object.entries(otherFilters).filter(([, value]) => value))}
-        all={href({ q: '' })}
-      />
-      <FilterLinks label={t('Show')} links={[...ofRsvps, ...ofInvitees]} />
-      {seatsTaken > counts.going ? (
-        <p className="-mt-3 mb-6 text-fine text-muted">
-          {t('Plus-ones and walk-ins take {count} of the seats, and have no row here.', {
-            count: seatsTaken - counts.going,
-          })}
-        </p>
-      ) : null}
-    </>
+    <ListToolbar search={isEmpty ? null : search} filters={[...ofRsvps, ...ofInvitees]}>
+      {children}
+    </ListToolbar>
   )
 }

@@ -1,26 +1,19 @@
-import type { ReactNode } from 'react'
 import { countExpectedGuests } from '#components/events/guests/guest-counts.ts'
-import { ButtonLink } from '#components/ui/button.tsx'
+import type { AnnouncementState } from '#domains/events/invitations/queries'
 import type { ManagedEvent } from '#domains/events/pages/queries'
+import type { ToDo } from '#domains/organize/organizer-to-dos'
 import { paths } from '#lib/paths'
 import { hourMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
-type Props = { event: ManagedEvent; edits: boolean; now: Date }
-type Step = { text: string | null; button: string; href: string }
+/** `toDo` is the item of the to-do list that would repeat this step. */
+export type NextStep = { text: string | null; button: string; href: string; toDo?: ToDo['kind'] }
 
-export function OrganizerNextStep(props: Props): ReactNode {
-  const { text, button, href } = nextStepOf(props)
-
-  return (
-    <div className="grid justify-items-start gap-3">
-      {text ? <p>{text}</p> : null}
-      <ButtonLink href={href}>{button}</ButtonLink>
-    </div>
-  )
-}
-
-function nextStepOf({ event, edits, now }: Props): Step {
+/**
+ * What to do next for a published event.
+ * @param announcement - null for a moderator, who can neither invite nor approve
+ */
+export function nextStepOf(event: ManagedEvent, announcement: AnnouncementState | null, now: Date): NextStep {
   const board = paths.board(event.slug)
 
   if (event.overAt <= now) {
@@ -29,11 +22,19 @@ function nextStepOf({ event, edits, now }: Props): Step {
   }
   if (event.boardIsClosed)
     return { text: t('The board is closed, so no one can add topics.'), button: t('Reopen the board…'), href: board }
-  if (edits && countExpectedGuests(event.parties).toApprove > 0)
+  if (announcement?.state === 'open' && announcement.recipients > 0 && !announcement.sendsAt)
+    return {
+      text: t('Your subscribers haven’t heard yet.'),
+      button: t('Write the invitation'),
+      href: paths.organizeAnnounce(event.id),
+      toDo: 'announce',
+    }
+  if (announcement && countExpectedGuests(event.parties).toApprove > 0)
     return {
       text: t('People are waiting for your approval.'),
       button: t('Review RSVPs'),
       href: paths.organizeGuests(event.id),
+      toDo: 'approve',
     }
   if (+event.startsAt - +now < 2 * hourMs)
     return { text: t('It’s time to run the event.'), button: t('Open the board'), href: board }

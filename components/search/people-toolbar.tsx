@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { FilterLinks } from '#components/organize/filter-links.tsx'
+import { ListToolbar } from '#components/organize/list-toolbar.tsx'
 import { type PeopleFilter, type PeopleQuery, peopleFilters } from '#domains/people/manage/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
@@ -23,28 +23,43 @@ type Props = {
   /** True if nothing matched exactly, so the list shows people with similar names. */
   similar: boolean
   counts: Record<PeopleFilter, number>
+  /** Whether anyone has yet to confirm a subscription. They are listed under Subscribers. */
+  hasUnconfirmed: boolean
+  /** The toolbar's action and menu. */
+  children: ReactNode
 }
 
 /** Searches people by name, email address or tag, and filters them by role. Works without JavaScript. */
-export function PeopleSearch({ listQuery: { search, show, sort }, typed, similar, counts }: Props): ReactNode {
+export function PeopleToolbar({
+  listQuery: { search, show, sort },
+  typed,
+  similar,
+  counts,
+  hasUnconfirmed,
+  children,
+}: Props): ReactNode {
   const shown = (each: PeopleFilter) => (each === 'everybody' ? '' : each)
   const links = peopleFilters.map((each) => ({
     label: filterLabels()[each],
     href: paths.organizePeople({ q: search, show: shown(each), sort }),
     current: each === show,
     count: counts[each],
+    hasOthers: each === 'subscribers' && hasUnconfirmed,
   }))
+  const searchForm = (
+    <ListSearchForm
+      label={t('Search by name, email or tag')}
+      typed={typed}
+      filter={{ similar, problem: null }}
+      action={paths.organizePeople()}
+      otherFilters={{ ...(show !== 'everybody' && { show }), ...(sort && { sort }) }}
+      all={paths.organizePeople({ show: shown(show), sort })}
+    />
+  )
+
   return (
-    <>
-      <ListSearchForm
-        label={t('Search by name, email or tag')}
-        typed={typed}
-        filter={{ similar, problem: null }}
-        action={paths.organizePeople()}
-        otherFilters={{ ...(show !== 'everybody' && { show }), ...(sort && { sort }) }}
-        all={paths.organizePeople({ show: shown(show), sort })}
-      />
-      <FilterLinks label={t('Show')} links={links} />
-    </>
+    <ListToolbar search={searchForm} filters={links}>
+      {children}
+    </ListToolbar>
   )
 }

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { Card } from '#components/ui/card.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { MIN_RATINGS } from '#domains/board/view/ratings'
 import type { Turnout } from '#domains/notes/feedback/turnout'
 import { perLanguage } from '#lib/language'
 import { formatRating, withLabel } from '#lib/text/wording'
-import { formatTimestamp } from '#lib/time/date-format'
+import { formatShortMonthAndDay, formatTimestamp } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 import { EventName } from './event-table.tsx'
 
@@ -27,28 +27,33 @@ const unknownCell = () => (
 
 type Props = { events: readonly Turnout[]; page: number; children?: ReactNode }
 
+/** One bar alone compares nothing. */
+const minEventsInChart = 2
+
 /** Attendance statistics of past events, without any names. `children` is the pager. */
-export function TurnoutTable({ events, page, children }: Props): ReactNode {
+export function TurnoutSection({ events, page, children }: Props): ReactNode {
   if (events.length === 0) return null
 
-  const card = <TurnoutCard events={events}>{children}</TurnoutCard>
-  if (page > 1 || events.some(({ event }) => event.came !== null)) return card
-
-  // While nothing was counted, most cells are empty.
+  const counted = events.filter(({ event }) => event.came !== null)
+  const hasChart = counted.length >= minEventsInChart
   return (
-    <details className="fold">
-      <summary>{t('Past events in numbers')}</summary>
-      {card}
-    </details>
+    <section className="mt-6 sm:mt-10">
+      {hasChart ? <TurnoutChart events={counted} /> : null}
+      <details className={cx('fold fold-row', !hasChart && 'border-0')} open={page > 1}>
+        <summary>{t('Past events in numbers')}</summary>
+        <TurnoutTable events={events}>{children}</TurnoutTable>
+      </details>
+    </section>
   )
 }
 
-function TurnoutCard({ events, children }: Omit<Props, 'page'>): ReactNode {
+function TurnoutChart({ events }: Pick<Props, 'events'>): ReactNode {
   const most = Math.max(1, ...events.map(({ event }) => event.came ?? 0))
+
   return (
-    <Card as="section" className="turnout">
-      <div className="mb-4 flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
-        <h2 className="text-lead">{t('Who comes, and who comes back')}</h2>
+    <>
+      <div className="mb-2 flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
+        <h2 className="text-lead">{t('Who comes back')}</h2>
         <p aria-hidden="true" className="fact flex gap-4 text-muted">
           {barSegments().map(([part, words]) => (
             <span key={part} className="flex items-center gap-1.5">
@@ -58,12 +63,34 @@ function TurnoutCard({ events, children }: Omit<Props, 'page'>): ReactNode {
           ))}
         </p>
       </div>
+      <ul className="turnout-chart">
+        {events.map(({ event: { id, title, startsAt, timeZone, came }, people }) => (
+          <li key={id}>
+            <span className="min-w-0 wrap-anywhere">
+              <bdi className="font-semibold">{title}</bdi>{' '}
+              <span className="fact whitespace-nowrap text-muted">
+                {formatShortMonthAndDay(new Date(startsAt), timeZone)}
+              </span>
+            </span>
+            <span>{came ? <AttendanceBar came={came} people={people} most={most} /> : null}</span>
+            <span className="fact text-end">
+              {t('{count, plural, one {# came} other {# came}}', { count: came ?? 0 })}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}
+
+function TurnoutTable({ events, children }: Omit<Props, 'page'>): ReactNode {
+  return (
+    <>
       <Table
         caption={t('Past events in numbers')}
         middle
         columns={[
           { label: t('Event') },
-          { label: t('Returning and new'), hideLabel: true, className: 'w-1/4' },
           ...[t('Had a seat'), t('Came'), t('First time'), t('Topics'), t('Rating')].map((label) => ({
             label,
             end: true,
@@ -75,7 +102,6 @@ function TurnoutCard({ events, children }: Omit<Props, 'page'>): ReactNode {
             <EventName key="name" event={event}>
               <CellNote>{formatTimestamp(new Date(event.startsAt), event.timeZone, null)}</CellNote>
             </EventName>,
-            event.came ? <AttendanceBar key="bar" came={event.came} people={people} most={most} /> : null,
             <OnPhone key="seats" words={null}>
               {event.going || unknownCell()}
             </OnPhone>,
@@ -93,25 +119,22 @@ function TurnoutCard({ events, children }: Omit<Props, 'page'>): ReactNode {
         }))}
       />
       {children}
-      <details className="fold mt-3">
-        <summary>{t('How we count')}</summary>
-        <ul className="grid max-w-[46rem] list-disc gap-1 ps-5 text-fine text-muted">
-          <li>
-            {t(
-              '“Came” counts people who were checked in, used their link to the call, were on the board during the event, or voted on paper. We never match names, so it can be a little off. A number in the published notes replaces it.',
-            )}
-          </li>
-          <li>{t('“First time” means that this site has no record of an earlier visit.')}</li>
-          <li>
-            {t(
-              'We can’t tell for plus-ones, people who only gave a name, or guests who only had a seat at events without check-ins. The first event with a count has no such number if others came before it.',
-            )}
-          </li>
-          <li>{t('People who deleted their account still count only if they took part on the board.')}</li>
-          <li>{t('A rating shows once {count} people have given one.', { count: MIN_RATINGS })}</li>
-        </ul>
-      </details>
-    </Card>
+      <ul className="mt-4 grid max-w-[46rem] list-disc gap-1 ps-5 text-fine text-muted">
+        <li>
+          {t(
+            '“Came” counts people who were checked in, used their link to the call, were on the board during the event, or voted on paper. We never match names, so it can be a little off. A number in the published notes replaces it.',
+          )}
+        </li>
+        <li>{t('“First time” means that this site has no record of an earlier visit.')}</li>
+        <li>
+          {t(
+            'We can’t tell for plus-ones, people who only gave a name, or guests who only had a seat at events without check-ins. The first event with a count has no such number if others came before it.',
+          )}
+        </li>
+        <li>{t('People who deleted their account still count only if they took part on the board.')}</li>
+        <li>{t('A rating shows once {count} people have given one.', { count: MIN_RATINGS })}</li>
+      </ul>
+    </>
   )
 }
 

@@ -1,0 +1,18 @@
+import type { ReactNode } from 'react'
+import * as guard from '#app/guard'
+import type { Failure } from '#lib/result'
+import { OrganizeFrame } from './organize-frame.tsx'
+
+// The error pages of app/guard.ts, in the frame of Organize.
+
+export function refusedPage(failure: Pick<Failure, 'kind' | 'message'>): ReactNode {
+  return <OrganizeFrame>{guard.refusedPage(failure)}</OrganizeFrame>
+}
+
+export function forbiddenPage(message: string): ReactNode {
+  return refusedPage({ kind: 'forbidden', message })
+}
+
+export function notFoundPage(explanation?: ReactNode): ReactNode {
+  return <OrganizeFrame>{guard.notFoundPage(explanation)}</OrganizeFrame>
+}

@@ -1,0 +1,77 @@
+import { Copy, Download, Upload } from 'lucide'
+import type { ReactNode } from 'react'
+import { MoreMenu, MoreMenuLink } from '#components/organize/more-menu.tsx'
+import { SortLinks } from '#components/organize/sort-menu.tsx'
+import {
+  type GuestListFilter,
+  type GuestListOptions,
+  type GuestSort,
+  type GuestsPage,
+  guestSorts,
+} from '#domains/events/guests/view'
+import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
+import { filteredRsvpsText } from './guest-table.tsx'
+
+/** Up to this many guests' email addresses can be copied from the page. Longer lists must be downloaded. */
+export const maxCopiedAddresses = 500
+
+type Props = {
+  eventId: string
+  listQuery: GuestListOptions
+  counts: GuestsPage['counts']
+  /** Whether the viewer sees email addresses. */
+  addresses: boolean
+  mayImport: boolean
+  /** Whether the list shows invited people, whom the downloads and orders don't apply to. */
+  listsInvitees: boolean
+}
+
+/** The rare actions on a guest list: download, copy, import and sort. */
+export function GuestMenu({ eventId, listQuery, counts, addresses, mayImport, listsInvitees }: Props): ReactNode {
+  const hasRsvps = counts.all > 0 && !listsInvitees
+  if (!hasRsvps && !mayImport) return null
+
+  const { search: q, show, sort } = listQuery
+  const href = (change: { sort?: string; open?: string }) =>
+    paths.organizeGuests(eventId, { q, show: show === 'all' ? '' : show, sort, ...change })
+  const labels: Record<GuestSort, string> = { order: t('By status'), name: t('By name'), latest: t('Newest first') }
+  const orders = guestSorts.map((each) => ({
+    label: labels[each],
+    href: href({ sort: each === 'order' ? '' : each }),
+    current: each === sort,
+  }))
+
+  return (
+    <MoreMenu subject={t('Guests')}>
+      {hasRsvps && addresses ? <Downloads eventId={eventId} show={show} count={counts[show]} /> : null}
+      {hasRsvps && addresses && counts.going > 0 && counts.all <= maxCopiedAddresses ? (
+        <MoreMenuLink href={href({ open: 'addresses' })} icon={Copy}>
+          {t('Copy email addresses')}
+        </MoreMenuLink>
+      ) : null}
+      {mayImport ? (
+        <MoreMenuLink href={paths.organizeImport(eventId)} icon={Upload}>
+          {t('Import guests')}
+        </MoreMenuLink>
+      ) : null}
+      {hasRsvps ? <SortLinks orders={orders} /> : null}
+    </MoreMenu>
+  )
+}
+
+function Downloads({ eventId, show, count }: { eventId: string; show: GuestListFilter; count: number }): ReactNode {
+  const filter = show === 'all' ? undefined : show
+
+  return (
+    <>
+      <MoreMenuLink href={paths.api.guestsFile(eventId, 'xlsx', filter)} icon={Download} plain>
+        {t('Download for Excel')}
+      </MoreMenuLink>
+      <MoreMenuLink href={paths.api.guestsFile(eventId, undefined, filter)} icon={Download} plain>
+        {t('Download CSV')}
+      </MoreMenuLink>
+      {filter ? <p>{t('In the download: {rsvps}.', { rsvps: filteredRsvpsText(filter, count) })}</p> : null}
+    </>
+  )
+}

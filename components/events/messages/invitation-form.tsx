@@ -1,0 +1,113 @@
+'use client'
+
+import type { ReactNode } from 'react'
+import { type FieldProps, TextArea, TextInput } from '#components/ui/field.tsx'
+import { ErrorSummary } from '#components/ui/form/error-summary.tsx'
+import type { FormAction, FormValues } from '#components/ui/form/form-state.ts'
+import { useForm } from '#components/ui/form/use-form.ts'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
+import { t } from '#lib/translation/t'
+import { AddTopicsButton } from './new-topics.tsx'
+
+const scope = 'invitation'
+
+/** Whether the invitation waits for Send, has a day, is on hold, or was sent, so that only newer subscribers get it. */
+export type InvitationStage = 'by-hand' | 'scheduled' | 'held' | 'sent'
+
+type Props = {
+  /** The signed-in person's id, under which the unsaved draft is stored. */
+  who: string
+  values: FormValues
+  stage: InvitationStage
+  recipients: number
+  hasNewTopics: boolean
+  action: FormAction
+  /** The warnings and topics, which stand between the note and the buttons. */
+  children: ReactNode
+}
+
+/** Sends the invitation to subscribers, now or later, with a note. Its parts are rows of `.invitation-steps`. */
+export function InvitationForm({ who, values, stage, recipients, hasNewTopics, action, children }: Props): ReactNode {
+  const { state, failure, submit, field, hasError } = useForm(action, {
+    scope,
+    defaults: (result) => (result.failure ? result.values : values),
+  })
+  // Not translated: a storage key.
+  const draftName = `invitation ${values.id}`
+  const addingIsMain = hasNewTopics && (stage !== 'by-hand' || recipients === 0)
+  const send = <SendButton {...{ stage, recipients }} isMain={!addingIsMain && stage !== 'scheduled'} />
+
+  return (
+    <form action={submit} className="contents">
+      <div className="invitation-start grid gap-2">
+        <UnsavedDraft who={who} name={draftName} answer={state} />
+        <ErrorSummary failure={failure} scope={scope} />
+        <input type="hidden" name="id" value={values.id} />
+        <input type="hidden" name="topics" value={values.topics} />
+        <TextArea {...field('note')} label={t('Personal note')} rows={2} optional />
+        <div className="flex flex-wrap gap-2">
+          {/* This button comes first, so that pressing Enter in a field saves instead of sending. */}
+          <SubmitButton name="intent" value="save" variant="secondary" size="small">
+            {t('Save and preview')}
+          </SubmitButton>
+          <SubmitButton name="intent" value="try" variant="secondary" size="small">
+            {t('Send me a test')}
+          </SubmitButton>
+        </div>
+      </div>
+      {children}
+      {hasNewTopics ? <AddTopicsButton isMain={addingIsMain} /> : null}
+      <div className="invitation-buttons">
+        {stage === 'scheduled' ? null : send}
+        {stage === 'sent' ? null : (
+          <Schedule
+            field={field('inviteDays')}
+            isOpen={hasError('inviteDays')}
+            title={stage === 'by-hand' ? t('Send it later') : t('Change the day')}
+          />
+        )}
+        {stage === 'scheduled' && recipients > 0 ? (
+          <details className="fold">
+            <summary>{t('Send it now')}</summary>
+            <div className="mt-2">{send}</div>
+          </details>
+        ) : null}
+      </div>
+    </form>
+  )
+}
+
+function SendButton({
+  stage,
+  recipients,
+  isMain,
+}: Pick<Props, 'stage' | 'recipients'> & { isMain: boolean }): ReactNode {
+  if (recipients === 0) return null
+
+  return (
+    <SubmitButton
+      name="intent"
+      value={stage === 'sent' ? 'send-late' : 'send'}
+      variant={isMain ? 'primary' : 'secondary'}
+    >
+      {t('Send to {count, plural, one {# subscriber} other {# subscribers}}', { count: recipients })}
+    </SubmitButton>
+  )
+}
+
+type ScheduleProps = { field: Omit<FieldProps, 'label'>; title: string; isOpen: boolean }
+
+function Schedule({ field, title, isOpen }: ScheduleProps): ReactNode {
+  return (
+    <details className="fold" open={isOpen}>
+      <summary>{title}</summary>
+      <div className="mt-2 grid justify-items-start gap-3">
+        <TextInput {...field} inputMode="numeric" label={t('Days before the event')} optional />
+        <SubmitButton name="intent" value="save" variant="secondary">
+          {t('Save schedule')}
+        </SubmitButton>
+      </div>
+    </details>
+  )
+}

@@ -1,0 +1,37 @@
+import type { ReactNode } from 'react'
+import { StickyNote } from '#components/ui/sticky-note.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
+
+/** The topics that emails still leave out. Saving or sending the invitation adds them. */
+export function NewTopics({ slug, titles }: { slug: string; titles: readonly string[] }): ReactNode {
+  return (
+    <div id="new-topics" className="grid gap-2">
+      <p className="fact text-muted">
+        {t('Saving or sending adds these topics to the emails.')}{' '}
+        <TextLink href={paths.board(slug)}>{t('Hide one on the board')}</TextLink>
+      </p>
+      <ul aria-label={t('New topics')} className="new-topics">
+        {titles.map((title) => (
+          <StickyNote key={title} as="li" seed={title}>
+            <bdi>{title}</bdi>
+          </StickyNote>
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+/** Whoever came to add topics finds this above Send, also where sending is the main button. */
+export function AddTopicsButton({ isMain }: { isMain: boolean }): ReactNode {
+  return (
+    <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
+      <SubmitButton name="intent" value="add-topics" {...(!isMain && { variant: 'secondary', size: 'small' })}>
+        {t('Add these topics')}
+      </SubmitButton>
+      <p className="fact text-muted">{t('This sends nothing.')}</p>
+    </div>
+  )
+}
