@@ -44,6 +44,10 @@ export function decodePathParam(text: string): string {
 }
 
 /** The page with an event's messages or, for null, with the messages that belong to no event. */
+/** What the toolbars of Guests and People can open below themselves. */
+export type GuestsPanel = 'add' | 'addresses'
+export type PeoplePanel = 'organizer' | 'block'
+
 const messagesPath = (id: string | null) => (id ? `/organize/events/${encodePart(id)}/messages` : '/organize/messages')
 
 /** Makes a board focus its field for a new topic. */
@@ -165,7 +169,7 @@ export const paths = {
     `/organize/events${queryString(params)}`,
   organizeSettings: () => '/organize/settings',
   organizePeople: (
-    params: { q?: string; show?: string; sort?: string | undefined; page?: number; open?: string } = {},
+    params: { q?: string; show?: string; sort?: string | undefined; page?: number; open?: PeoplePanel } = {},
   ) => `/organize/people${queryString(params)}`,
   organizeAddPerson: () => '/organize/people/new',
   organizePerson: (id: string) => `/organize/people/${encodePart(id)}`,
@@ -193,7 +197,7 @@ export const paths = {
   organizeEvent: (id: string) => `/organize/events/${encodePart(id)}`,
   organizeGuests: (
     id: string,
-    params: { q?: string; show?: string; sort?: string; page?: number; remove?: string; open?: string } = {},
+    params: { q?: string; show?: string; sort?: string; page?: number; remove?: string; open?: GuestsPanel } = {},
   ) => `/organize/events/${encodePart(id)}/guests${queryString(params)}`,
   organizeMessages: messagesPath,
   organizeComments: (id: string) => `${messagesPath(id)}#comments`,

@@ -7,7 +7,7 @@ import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { getEvent, getEventWithGuestCounts } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
 import { currentActor } from '#lib/http/current-request'
-import { notFoundPage } from './guard.tsx'
+import { notFoundPage } from './error-pages.tsx'
 import { OrganizeFrame } from './organize-frame.tsx'
 
 type Props = {

@@ -4,7 +4,7 @@ import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { checkOff } from '#app/actions'
 import { requireMember } from '#app/guard'
-import { NextEventCard } from '#components/events/overview/next-event-card.tsx'
+import { NextEventCard, type NextEventCardProps } from '#components/events/overview/next-event-card.tsx'
 import { PlanNextCard } from '#components/events/overview/plan-next-card.tsx'
 import { RehearsalNotices } from '#components/events/overview/rehearsal-notices.tsx'
 import { ToDoList } from '#components/events/overview/to-do-list.tsx'
@@ -26,16 +26,16 @@ import { getTopicCount, getTurnout } from '#domains/notes/feedback/turnout'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { countLinksToReview } from '#domains/notes/links-for-library'
 import { getToDos, getTopicToDos, type ToDo } from '#domains/organize/organizer-to-dos'
-import { getWhatToPlan } from '#domains/organize/queries-what-to-plan'
+import { getWhatToPlan, type WhatToPlan } from '#domains/organize/queries-what-to-plan'
 import { currentSite } from '#domains/site/cached-settings'
 import type { Actor } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 import { answerQuestion } from './actions.ts'
+import { forbiddenPage } from './error-pages.tsx'
 import { GettingStarted } from './getting-started.tsx'
-import { forbiddenPage } from './guard.tsx'
-import { loadGuestFigures, loadNextSteps } from './load-event-overview.ts'
+import { loadGuestFigures, loadNextStep } from './load-event-overview.ts'
 import { OrganizePage } from './organize-frame.tsx'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize'), robots: { index: false } })
@@ -55,7 +55,8 @@ export default async function OrganizeHomePage({ searchParams }: PageProps<'/org
       }),
     )
 
-  const [next, turnout] = await Promise.all([loadNext(actor), getTurnout(actor, wanted)])
+  const [card, site, turnout] = await Promise.all([loadCard(actor), currentSite(), getTurnout(actor, wanted)])
+  const isMeetingNow = card.kind === 'event' && isMeetingTime(card.next.event, new Date())
   const create = (
     <ButtonLink href={paths.organizeNewEvent()} variant="secondary" size="small">
       <Icon of={Plus} />
@@ -66,13 +67,13 @@ export default async function OrganizeHomePage({ searchParams }: PageProps<'/org
   return (
     <OrganizePage active="home">
       <SuccessNotice done={listQuery.done} />
-      <PageHeader title={t('Home')} actions={next.offersNewEvent ? null : create} />
+      <PageHeader title={t('Home')} actions={card.kind === 'first' ? null : create} />
       <RehearsalNotices events={await getRehearsedEvents()} namesEvents />
-      {next.isMeetingNow ? null : <GettingStarted />}
+      {isMeetingNow ? null : <GettingStarted />}
       {turnout.page > 1 ? null : (
         <>
-          {next.card}
-          <ToDos actor={actor} onCard={next.toDo} />
+          {card.kind === 'event' ? <NextEventCard {...card} /> : <PlanNextCard plan={card} accent={site.accent} />}
+          <ToDos actor={actor} card={card} />
         </>
       )}
       <TurnoutSection events={turnout.events} page={turnout.page}>
@@ -82,39 +83,31 @@ export default async function OrganizeHomePage({ searchParams }: PageProps<'/org
   )
 }
 
-type CardToDo = { kind: ToDo['kind'] | undefined; eventId: string }
+/** The next published event, or else what to plan. */
+type HomeCard = ({ kind: 'event' } & NextEventCardProps) | WhatToPlan
 
-/** Home's card, and what the rest of the page leaves out because of it. */
-type Next = { card: ReactNode; toDo?: CardToDo; isMeetingNow?: boolean; offersNewEvent?: boolean }
-
-async function loadNext(actor: Actor): Promise<Next> {
+async function loadCard(actor: Actor): Promise<HomeCard> {
   const view = await getNextEvent(actor)
   const event = view && (await getEventWithGuestCounts(actor, view.id))
-  if (!view || !event?.ok) return loadPlan(actor)
+  if (!view || !event?.ok) return getWhatToPlan(actor)
 
   const [next, guests, topicCount] = await Promise.all([
-    loadNextSteps(actor, event.value, view),
+    loadNextStep(actor, event.value, view),
     loadGuestFigures(actor, event.value, view),
     getTopicCount(actor, view.id),
   ])
-  return {
-    card: <NextEventCard next={next} guests={guests} topicCount={topicCount} />,
-    toDo: { kind: next.join ? undefined : next.step.toDo, eventId: view.id },
-    isMeetingNow: isMeetingTime(view, new Date()),
-  }
+  return { kind: 'event', next, guests, topicCount }
 }
 
-async function loadPlan(actor: Actor): Promise<Next> {
-  const [plan, { accent }] = await Promise.all([getWhatToPlan(actor), currentSite()])
+/** Whether a to-do leads to where the card's main button does. */
+function repeatsCard({ kind, eventId }: ToDo, card: HomeCard): boolean {
+  if (card.kind === 'draft') return kind === 'publish' && eventId === card.event.id
+  if (card.kind !== 'event' || card.next.join) return false
 
-  return {
-    card: <PlanNextCard plan={plan} accent={accent} />,
-    ...(plan.kind === 'draft' && { toDo: { kind: 'publish', eventId: plan.event.id } }),
-    offersNewEvent: plan.kind === 'first',
-  }
+  return kind === card.next.step.toDo && eventId === card.next.event.id
 }
 
-async function ToDos({ actor, onCard }: { actor: Actor; onCard: CardToDo | undefined }): Promise<ReactNode> {
+async function ToDos({ actor, card }: { actor: Actor; card: HomeCard }): Promise<ReactNode> {
   const [problems, backups, quietSeries, toDos, topicToDos, suggestions, actions] = await Promise.all([
     getHealthProblems(actor),
     getBackupStatus(actor),
@@ -124,7 +117,6 @@ async function ToDos({ actor, onCard }: { actor: Actor; onCard: CardToDo | undef
     countLinksToReview(actor),
     getOpenActions(actor),
   ])
-  const others = toDos.filter(({ kind, eventId }) => kind !== onCard?.kind || eventId !== onCard.eventId)
 
   return (
     <ToDoList
@@ -132,7 +124,7 @@ async function ToDos({ actor, onCard }: { actor: Actor; onCard: CardToDo | undef
       lacksDailyCopy={backups.lacksDailyCopy}
       quietSeries={quietSeries}
       answerStillMeeting={answerQuestion}
-      toDos={[...others, ...topicToDos]}
+      toDos={[...toDos.filter((toDo) => !repeatsCard(toDo, card)), ...topicToDos]}
       suggestions={suggestions}
       actionItems={actions.map((action) => (
         <li key={`${action.event.id} ${action.topic} ${action.text}`} className="py-2.5">

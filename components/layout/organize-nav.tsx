@@ -88,7 +88,7 @@ function AccountLinks({ theme }: Pick<Props, 'theme'>): ReactNode {
     <div className="organize-links">
       <NavLink href={paths.settings()}>
         <Icon of={User} size={18} />
-        {t('Your account')}
+        {t('Your settings')}
       </NavLink>
       <ForgetBrowserForm action={paths.api.signOut()}>
         <button type="submit" className="nav-link w-full">

@@ -70,7 +70,7 @@ type SectionProps = { title: ReactNode; aside?: ReactNode; id?: string; classNam
 
 export function Section({ title, aside, id, className, children }: SectionProps): ReactNode {
   return (
-    <section id={id} className={cx('mt-12 first:mt-0 sm:mt-16 in-[.organize]:mt-10', className)}>
+    <section id={id} className={cx('mt-12 first:mt-0 sm:mt-16 in-[.organize]:not-first:mt-10', className)}>
       <div className="mb-5 flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
         <h2 className="text-title in-[.organize]:text-lead">{title}</h2>
         {aside ? <div className="fact text-muted">{aside}</div> : null}

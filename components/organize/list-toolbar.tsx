@@ -2,14 +2,16 @@ import type { ReactNode } from 'react'
 import { t } from '#lib/translation/t'
 import { type FilterLink, FilterLinks } from './filter-links.tsx'
 
-/** `hasOthers` is for a filter that also leads to people whom it doesn't count. */
-type ToolbarFilter = FilterLink & { hasOthers?: boolean }
+/** `showsWhenEmpty` is for a filter that also leads to people whom it doesn't count. */
+type ToolbarFilter = FilterLink & { showsWhenEmpty?: boolean }
 
 type Props = { search: ReactNode; filters: readonly ToolbarFilter[]; children: ReactNode }
 
 /** The row above a list of people. It leaves out filters that have no one. `children` are its one action and its menu. */
 export function ListToolbar({ search, filters, children }: Props): ReactNode {
-  const links = filters.flatMap(({ hasOthers, ...link }) => (link.current || link.count || hasOthers ? [link] : []))
+  const links = filters.flatMap(({ showsWhenEmpty, ...link }) =>
+    link.current || link.count || showsWhenEmpty ? [link] : [],
+  )
 
   return (
     <div className="toolbar">

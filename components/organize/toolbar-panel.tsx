@@ -14,7 +14,8 @@ export function ToolbarPanel(props: PanelState & { title: string; children: Reac
     <Card as="section" hidden={!isOpen} className="mb-5 max-w-[32rem]">
       <div className="mb-3 flex items-center justify-between gap-4">
         <h2 className="text-lead">{title}</h2>
-        <ButtonLink href={closeHref} variant="quiet" size="small">
+        {/* A full page load, since a form's error would otherwise keep the panel open. */}
+        <ButtonLink href={closeHref} plain variant="quiet" size="small">
           {t('Close')}
         </ButtonLink>
       </div>

@@ -3,14 +3,14 @@ import type { ReactNode } from 'react'
 import { MoreMenu, MoreMenuLink } from '#components/organize/more-menu.tsx'
 import { SortLinks } from '#components/organize/sort-menu.tsx'
 import type { PeopleFilter, PeopleQuery, PeopleSort } from '#domains/people/manage/view'
-import { paths } from '#lib/paths'
+import { type PeoplePanel, paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
 type Props = { listQuery: PeopleQuery; counts: Record<PeopleFilter, number>; membersOnly: boolean }
 
 /** The rare actions on the list of people. */
 export function PeopleMenu({ listQuery: { search: q, show, sort }, counts, membersOnly }: Props): ReactNode {
-  const href = (change: { sort?: PeopleSort | undefined; open?: string }) =>
+  const href = (change: { sort?: PeopleSort | undefined; open?: PeoplePanel }) =>
     paths.organizePeople({ q, show: show === 'everybody' ? '' : show, sort, ...change })
   const order = (label: string, each?: PeopleSort) => ({ label, href: href({ sort: each }), current: each === sort })
 

@@ -29,7 +29,7 @@ export function ListSearchForm({
 }): ReactNode {
   return (
     <>
-      <search className="list-search">
+      <search className="list-search [&_label]:sr-only">
         <form method="get" action={action}>
           {Object.entries(kept).map(([name, value]) => (
             <input key={name} type="hidden" name={name} value={value} />

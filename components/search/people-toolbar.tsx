@@ -44,7 +44,7 @@ export function PeopleToolbar({
     href: paths.organizePeople({ q: search, show: shown(each), sort }),
     current: each === show,
     count: counts[each],
-    hasOthers: each === 'subscribers' && hasUnconfirmed,
+    showsWhenEmpty: each === 'subscribers' && hasUnconfirmed,
   }))
   const searchForm = (
     <ListSearchForm

@@ -33,8 +33,8 @@ export function Table({ caption, showCaption, hideHeads, middle, columns, rows, 
   return (
     <>
       {showCaption ? <p className="heading mb-3 text-lead wrap-anywhere">{caption}</p> : null}
-      <table aria-label={caption} className={cx('table', middle && 'table-middle', hideHeads && 'table-without-heads')}>
-        <thead>
+      <table aria-label={caption} className={cx('table', middle && 'table-middle')}>
+        <thead className={hideHeads ? 'sr-only' : undefined}>
           <tr>
             {columns.map(({ label, end, hideLabel, className }) => (
               <th key={label} scope="col" className={cx('fact', end && 'end', className)}>

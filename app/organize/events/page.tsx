@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { forbiddenPage } from '#app/organize/guard.tsx'
+import { forbiddenPage } from '#app/organize/error-pages.tsx'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { EventTable } from '#components/events/overview/event-table.tsx'
 import { SeriesTable } from '#components/events/series/series-table.tsx'

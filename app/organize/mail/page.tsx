@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { refusedPage } from '#app/organize/guard.tsx'
+import { refusedPage } from '#app/organize/error-pages.tsx'
 import { saveLimit } from '#app/organize/mail-limit-actions'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'

@@ -2,7 +2,7 @@ import { Plus } from 'lucide'
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { refusedPage } from '#app/organize/guard.tsx'
+import { refusedPage } from '#app/organize/error-pages.tsx'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { PageHeader } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
@@ -21,7 +21,7 @@ import type { PeoplePage as Found, PeopleFilter, PeopleQuery } from '#domains/pe
 import { getUnconfirmedImportedPeople } from '#domains/people/subscriptions/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
-import { paths } from '#lib/paths'
+import { type PeoplePanel, paths } from '#lib/paths'
 import { typedSearchText } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 import { add, block, withdraw } from './actions.ts'
@@ -40,7 +40,7 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   const { counts, unconfirmed, page, pages } = people.value
   const askedToSubscribe = await getUnconfirmedImportedPeople(actor, q)
   const membersOnly = isMembersOnly(site)
-  const panel = (name: string) => ({ isOpen: asked.open === name, closeHref: href(page) })
+  const panel = (name: PeoplePanel) => ({ isOpen: asked.open === name, closeHref: href(page) })
 
   return (
     <OrganizePage active="people" className="group/organize">

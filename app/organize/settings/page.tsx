@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { forbiddenPage } from '#app/organize/guard.tsx'
+import { forbiddenPage } from '#app/organize/error-pages.tsx'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { EmbedSnippetsSection } from '#components/events/embed-snippets-section.tsx'
 import { BackupSection } from '#components/health/backup-section.tsx'

@@ -9,12 +9,16 @@ import {
   type GuestsPage,
   guestSorts,
 } from '#domains/events/guests/view'
-import { paths } from '#lib/paths'
+import { type GuestsPanel, paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { filteredRsvpsText } from './guest-table.tsx'
 
 /** Up to this many guests' email addresses can be copied from the page. Longer lists must be downloaded. */
-export const maxCopiedAddresses = 500
+const maxCopiedAddresses = 500
+
+export function canCopyAddresses({ all, going }: GuestsPage['counts']): boolean {
+  return going > 0 && all <= maxCopiedAddresses
+}
 
 type Props = {
   eventId: string
@@ -33,7 +37,7 @@ export function GuestMenu({ eventId, listQuery, counts, addresses, mayImport, li
   if (!hasRsvps && !mayImport) return null
 
   const { search: q, show, sort } = listQuery
-  const href = (change: { sort?: string; open?: string }) =>
+  const href = (change: { sort?: string; open?: GuestsPanel }) =>
     paths.organizeGuests(eventId, { q, show: show === 'all' ? '' : show, sort, ...change })
   const labels: Record<GuestSort, string> = { order: t('By status'), name: t('By name'), latest: t('Newest first') }
   const orders = guestSorts.map((each) => ({
@@ -45,7 +49,7 @@ export function GuestMenu({ eventId, listQuery, counts, addresses, mayImport, li
   return (
     <MoreMenu subject={t('Guests')}>
       {hasRsvps && addresses ? <Downloads eventId={eventId} show={show} count={counts[show]} /> : null}
-      {hasRsvps && addresses && counts.going > 0 && counts.all <= maxCopiedAddresses ? (
+      {hasRsvps && addresses && canCopyAddresses(counts) ? (
         <MoreMenuLink href={href({ open: 'addresses' })} icon={Copy}>
           {t('Copy email addresses')}
         </MoreMenuLink>

@@ -2,11 +2,6 @@ import type { AnnouncementState } from '#domains/events/invitations/queries'
 import { formatDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
 
-/** Whether the invitation waits for an organizer to send it. */
-export function isSentByHand(announcement: AnnouncementState): boolean {
-  return announcement.state === 'open' && announcement.recipients > 0 && !announcement.sendsAt && !announcement.held
-}
-
 export function announcementStatusText(announcement: AnnouncementState, timeZone: string): string {
   if (announcement.state === 'closed') return announcement.reason
   if (announcement.state === 'sent') return sentStatusText(announcement)

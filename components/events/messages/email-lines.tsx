@@ -7,8 +7,9 @@ import type { AnnouncementState } from '#domains/events/invitations/queries'
 import type { ListedMessage } from '#domains/events/messages/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { acceptTopicsLabel, announcementStatusText, inviteMoreLabel, isSentByHand } from './announcement-texts.ts'
+import { acceptTopicsLabel, announcementStatusText, inviteMoreLabel } from './announcement-texts.ts'
 import type { EmailLine } from './email-timeline.tsx'
+import { invitationStageOf, isInvitationToWrite } from './invitation-stage.ts'
 import { messageStateLabels } from './message-labels.ts'
 
 type InvitationFacts = { event: { id: string; timeZone: string }; newTopics: number; now: Date }
@@ -21,10 +22,12 @@ export function invitationLineOf(announcement: AnnouncementState, facts: Invitat
     newTopics > 0 ? <TextLink href={paths.organizeNewTopics(event.id)}>{acceptTopicsLabel(newTopics)}</TextLink> : null
   const text = (
     <>
-      {isSentByHand(announcement) ? null : announcementStatusText(announcement, event.timeZone)} {addTopics}
+      {invitationStageOf(announcement) === 'waiting' ? null : announcementStatusText(announcement, event.timeZone)}{' '}
+      {addTopics}
     </>
   )
 
+  // Without a day of its own, it comes first.
   if (announcement.state === 'closed') return { ...line, at: new Date(0), when: '', state: 'not-sent', text }
   if (announcement.state === 'sent') {
     const more = announcement.late > 0 ? smallButton(href, inviteMoreLabel(announcement.late), 'secondary') : null
@@ -32,7 +35,7 @@ export function invitationLineOf(announcement: AnnouncementState, facts: Invitat
   }
   if (announcement.sendsAt) return { ...line, at: announcement.sendsAt, when: t('Scheduled'), state: 'coming', text }
 
-  const write = announcement.recipients > 0 ? smallButton(href, t('Write the invitation'), 'primary') : null
+  const write = isInvitationToWrite(announcement) ? smallButton(href, t('Write the invitation'), 'primary') : null
   return { ...line, at: now, when: t('Not sent yet'), state: write ? 'due' : 'coming', text, control: write }
 }
 

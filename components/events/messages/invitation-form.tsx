@@ -8,12 +8,10 @@ import { useForm } from '#components/ui/form/use-form.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { t } from '#lib/translation/t'
+import type { InvitationStage } from './invitation-stage.ts'
 import { AddTopicsButton } from './new-topics.tsx'
 
 const scope = 'invitation'
-
-/** Whether the invitation waits for Send, has a day, is on hold, or was sent, so that only newer subscribers get it. */
-export type InvitationStage = 'by-hand' | 'scheduled' | 'held' | 'sent'
 
 type Props = {
   /** The signed-in person's id, under which the unsaved draft is stored. */
@@ -35,7 +33,7 @@ export function InvitationForm({ who, values, stage, recipients, hasNewTopics, a
   })
   // Not translated: a storage key.
   const draftName = `invitation ${values.id}`
-  const addingIsMain = hasNewTopics && (stage !== 'by-hand' || recipients === 0)
+  const addingIsMain = hasNewTopics && stage !== 'waiting'
   const send = <SendButton {...{ stage, recipients }} isMain={!addingIsMain && stage !== 'scheduled'} />
 
   return (
@@ -64,7 +62,7 @@ export function InvitationForm({ who, values, stage, recipients, hasNewTopics, a
           <Schedule
             field={field('inviteDays')}
             isOpen={hasError('inviteDays')}
-            title={stage === 'by-hand' ? t('Send it later') : t('Change the day')}
+            title={stage === 'scheduled' || stage === 'held' ? t('Change the day') : t('Send it later')}
           />
         )}
         {stage === 'scheduled' && recipients > 0 ? (
@@ -74,6 +72,7 @@ export function InvitationForm({ who, values, stage, recipients, hasNewTopics, a
           </details>
         ) : null}
       </div>
+      <p className="fact -mt-1.5 text-muted">{t('People who already answered aren’t included.')}</p>
     </form>
   )
 }

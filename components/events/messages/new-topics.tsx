@@ -24,7 +24,7 @@ export function NewTopics({ slug, titles }: { slug: string; titles: readonly str
   )
 }
 
-/** Whoever came to add topics finds this above Send, also where sending is the main button. */
+/** Always stands above Send, so that no one has to send the invitation to add topics. */
 export function AddTopicsButton({ isMain }: { isMain: boolean }): ReactNode {
   return (
     <div className="flex flex-wrap items-center gap-x-3 gap-y-1">

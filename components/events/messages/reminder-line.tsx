@@ -17,6 +17,8 @@ export type ReminderFacts = {
   event: Pick<ManagedEvent, 'id' | 'mode' | 'status' | 'overAt'>
   asksStillComing: boolean
   regularsSkipDay: boolean
+  /** Whether more guests would get the thank-you when the notes are next saved. */
+  hasGuestsToThank: boolean
   action: FormAction
   now: Date
 }
@@ -29,32 +31,32 @@ export function reminderLineOf(view: ReminderView, facts: ReminderFacts): EmailL
   const title = reminderTitles()[reminder]
   const line = { key: reminder, at, icon: icons[reminder], title, ...(!at && { when: t('With the notes') }) }
 
-  if (sent > 0)
-    return {
-      ...line,
-      state: 'sent',
-      text: t('Sent to {count, plural, one {# guest} other {# guests}}.', { count: sent }),
-    }
-  if (isPast(view, facts)) return { ...line, state: 'not-sent', text: t('Not sent') }
+  const sentText = t('Sent to {count, plural, one {# guest} other {# guests}}.', { count: sent })
+  const isPast = isTooLate(view, facts)
+  const mayReachMore = reminder === 'thanks' && !isPast && !view.offForSite && (facts.hasGuestsToThank || !on)
+
+  if (sent > 0 && !mayReachMore) return { ...line, state: 'sent', text: sentText }
+  if (isPast) return { ...line, state: 'not-sent', text: t('Not sent') }
   if (view.offForSite) {
     const link = <TextLink href={paths.organizeAutomaticMails()}>{t('Off for events like this')}</TextLink>
     return { ...line, state: 'not-sent', text: link }
   }
+  // One that is off keeps its switch, since it still goes out if it is turned on.
+  if (on && at && at <= facts.now && facts.event.status === 'published')
+    return { ...line, state: 'not-sent', text: t('Already due. Guests who got their seat since don’t need it.') }
 
   const control = (
     <SingleButtonForm action={facts.action} fields={{ id: facts.event.id, reminder }} className="contents">
       <SwitchButton isOn={on} aria-label={title} />
     </SingleButtonForm>
   )
-  return { ...line, state: 'coming', text: contentOf(reminder, facts), control }
+  return { ...line, state: 'coming', text: sent > 0 ? sentText : contentOf(reminder, facts), control }
 }
 
-/** A reminder that is off when its time comes still goes out if it is turned on soon enough. */
-function isPast({ at, on, over, offForSite }: ReminderView, { event, now }: ReminderFacts): boolean {
+function isTooLate({ reminder, over }: ReminderView, { event, now }: ReminderFacts): boolean {
   if (event.status === 'cancelled') return true
-  if (!at) return +now - +event.overAt > thanksWindowMs
 
-  return over || (at <= now && on && !offForSite && event.status === 'published')
+  return reminder === 'thanks' ? +now - +event.overAt > thanksWindowMs : over
 }
 
 function contentOf(reminder: OptionalMail, facts: ReminderFacts): ReactNode {

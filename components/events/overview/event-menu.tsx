@@ -8,6 +8,7 @@ import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { RemovalPreview } from '#domains/events/changes/queries'
 import type { ManagedEvent } from '#domains/events/pages/queries'
+import { isPublishedAndUpcoming } from '#domains/events/rules-status'
 import { paths } from '#lib/paths'
 import type { Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -21,7 +22,7 @@ type Props = {
 
 /** The rare actions on an event: copy, repeat, cancel, and unpublish it or delete its draft. */
 export function EventMenu(props: Props & { withdraw: FormAction; remove: FormAction }): ReactNode {
-  const { event, past, withdraw, remove } = props
+  const { event, withdraw, remove } = props
   const { id, status } = event
 
   return (
@@ -35,7 +36,7 @@ export function EventMenu(props: Props & { withdraw: FormAction; remove: FormAct
             {t('Repeat event')}
           </MoreMenuLink>
         )}
-        {status === 'published' && !past ? (
+        {isPublishedAndUpcoming(event, new Date()) ? (
           <MoreMenuLink href={paths.organizeCancel(id)} icon={Ban}>
             {t('Cancel event')}
           </MoreMenuLink>
@@ -60,7 +61,7 @@ function DeleteDraftButton({ removing }: Pick<Props, 'removing'>): ReactNode {
   )
 }
 
-/** With guests, or afterward, no one expects to unpublish an event. Otherwise the menu says why it can't be done. */
+/** Says why an event can't be unpublished, unless that is obvious: it has guests, or is over. */
 function UnpublishButton({ event, past, removing }: Props): ReactNode {
   if (!removing.ok) {
     const hasGuests = expectedGuestsText(countExpectedGuests(event.parties)) !== null

@@ -6,14 +6,14 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import type { GuestFigures } from './guest-figures.ts'
-import { NextStepButtons, NextStepNotes, type NextSteps } from './next-step-controls.tsx'
+import { NextStepButtons, NextStepNotes, type NextStepProps } from './next-step-controls.tsx'
 import { topicCountText } from './overview-topics.tsx'
 import { ShortEventTime } from './short-event-time.tsx'
 
-type Props = { next: NextSteps; guests: GuestFigures; topicCount: number }
+export type NextEventCardProps = { next: NextStepProps; guests: GuestFigures; topicCount: number }
 
 /** The next published event on Organize's Home, with the button for its next step. */
-export function NextEventCard({ next, guests, topicCount }: Props): ReactNode {
+export function NextEventCard({ next, guests, topicCount }: NextEventCardProps): ReactNode {
   const { event } = next
   const figures = [...guests.seats, ...(topicCount > 0 ? [topicCountText(topicCount)] : [])]
 

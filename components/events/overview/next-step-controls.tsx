@@ -1,10 +1,7 @@
 import type { ReactNode } from 'react'
 import { JoinNow } from '#components/events/join-now.tsx'
-import {
-  announcementStatusText,
-  inviteMoreLabel,
-  isSentByHand,
-} from '#components/events/messages/announcement-texts.ts'
+import { announcementStatusText, inviteMoreLabel } from '#components/events/messages/announcement-texts.ts'
+import { invitationStageOf } from '#components/events/messages/invitation-stage.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { AnnouncementState } from '#domains/events/invitations/queries'
@@ -15,7 +12,7 @@ import { t } from '#lib/translation/t'
 import type { NextStep } from './next-step.ts'
 
 /** What Home and the overview show as the next step of a published event. */
-export type NextSteps = {
+export type NextStepProps = {
   event: EventPageView
   step: NextStep
   /** Set while the event is live. Its buttons then take the place of `step`. */
@@ -23,11 +20,11 @@ export type NextSteps = {
   /** Null for a moderator, and once the event is live or its board is closed. */
   announcement: AnnouncementState | null
   /** Whether this is the viewer's first event as a moderator. */
-  isFirst: boolean
+  isNewToModerating: boolean
 }
 
 /** The main button, or while the event is live, Join, Check-in and the board. */
-export function NextStepButtons({ event, step, join }: NextSteps): ReactNode {
+export function NextStepButtons({ event, step, join }: NextStepProps): ReactNode {
   return (
     <div className="next-step-buttons">
       <JoinNow event={event} option={join} />
@@ -50,16 +47,16 @@ export function NextStepButtons({ event, step, join }: NextSteps): ReactNode {
 }
 
 /** The small print of the next step: what became of the invitation, and the practice board. */
-export function NextStepNotes({ event, announcement, isFirst }: NextSteps): ReactNode {
+export function NextStepNotes({ event, announcement, isNewToModerating }: NextStepProps): ReactNode {
   return (
     <div className="next-step-notes">
-      {announcement && !isSentByHand(announcement) ? (
+      {announcement && invitationStageOf(announcement) !== 'waiting' ? (
         <p>
           {announcementStatusText(announcement, event.timeZone)}{' '}
           <InvitationLink eventId={event.id} announcement={announcement} />
         </p>
       ) : null}
-      {isFirst ? (
+      {isNewToModerating ? (
         <p>
           {t('New to moderating?')} <TextLink href={paths.practiceBoard()}>{t('Practice first')}</TextLink>
         </p>
@@ -70,8 +67,7 @@ export function NextStepNotes({ event, announcement, isFirst }: NextSteps): Reac
 
 function InvitationLink({ eventId, announcement }: { eventId: string; announcement: AnnouncementState }): ReactNode {
   const href = paths.organizeAnnounce(eventId)
-  if (announcement.state === 'open' && announcement.sendsAt)
-    return <TextLink href={href}>{t('Review the email')}</TextLink>
+  if (invitationStageOf(announcement) === 'scheduled') return <TextLink href={href}>{t('Review the email')}</TextLink>
   if (announcement.state === 'sent' && announcement.late > 0)
     return <TextLink href={href}>{inviteMoreLabel(announcement.late)}</TextLink>
 
@@ -79,7 +75,7 @@ function InvitationLink({ eventId, announcement }: { eventId: string; announceme
 }
 
 /** The next step on an event's overview. */
-export function NextStepPanel(next: NextSteps): ReactNode {
+export function NextStepPanel(next: NextStepProps): ReactNode {
   return (
     <section aria-label={t('Next step')} className="next-step-panel">
       {next.step.text && !next.join ? <p className="heading text-lead leading-tight">{next.step.text}</p> : null}

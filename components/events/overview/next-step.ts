@@ -1,4 +1,5 @@
 import { countExpectedGuests } from '#components/events/guests/guest-counts.ts'
+import { isInvitationToWrite } from '#components/events/messages/invitation-stage.ts'
 import type { AnnouncementState } from '#domains/events/invitations/queries'
 import type { ManagedEvent } from '#domains/events/pages/queries'
 import type { ToDo } from '#domains/organize/organizer-to-dos'
@@ -9,11 +10,10 @@ import { t } from '#lib/translation/t'
 /** `toDo` is the item of the to-do list that would repeat this step. */
 export type NextStep = { text: string | null; button: string; href: string; toDo?: ToDo['kind'] }
 
-/**
- * What to do next for a published event.
- * @param announcement - null for a moderator, who can neither invite nor approve
- */
-export function nextStepOf(event: ManagedEvent, announcement: AnnouncementState | null, now: Date): NextStep {
+type Facts = { edits: boolean; announcement: AnnouncementState | null; now: Date }
+
+/** What to do next for a published event. */
+export function nextStepOf(event: ManagedEvent, { edits, announcement, now }: Facts): NextStep {
   const board = paths.board(event.slug)
 
   if (event.overAt <= now) {
@@ -22,14 +22,14 @@ export function nextStepOf(event: ManagedEvent, announcement: AnnouncementState 
   }
   if (event.boardIsClosed)
     return { text: t('The board is closed, so no one can add topics.'), button: t('Reopen the board…'), href: board }
-  if (announcement?.state === 'open' && announcement.recipients > 0 && !announcement.sendsAt)
+  if (announcement && isInvitationToWrite(announcement))
     return {
       text: t('Your subscribers haven’t heard yet.'),
       button: t('Write the invitation'),
       href: paths.organizeAnnounce(event.id),
       toDo: 'announce',
     }
-  if (announcement && countExpectedGuests(event.parties).toApprove > 0)
+  if (edits && countExpectedGuests(event.parties).toApprove > 0)
     return {
       text: t('People are waiting for your approval.'),
       button: t('Review RSVPs'),

@@ -119,7 +119,8 @@ function TurnoutTable({ events, children }: Omit<Props, 'page'>): ReactNode {
         }))}
       />
       {children}
-      <ul className="mt-4 grid max-w-[46rem] list-disc gap-1 ps-5 text-fine text-muted">
+      <h3 className="eyebrow mt-4 mb-1">{t('How we count')}</h3>
+      <ul className="grid max-w-[46rem] list-disc gap-1 ps-5 text-fine text-muted">
         <li>
           {t(
             '“Came” counts people who were checked in, used their link to the call, were on the board during the event, or voted on paper. We never match names, so it can be a little off. A number in the published notes replaces it.',

@@ -14,7 +14,7 @@ export type WhatToPlan =
   | { kind: 'copy'; event: EventView }
   | { kind: 'first' }
 
-/** Where an organizer goes on while no upcoming event is published. Everyone else gets `first`, which tells nothing. */
+/** What Home offers while no upcoming event is published. Everyone but organizers gets `first`. */
 export async function getWhatToPlan(actor: Actor): Promise<WhatToPlan> {
   const now = new Date()
 

@@ -151,6 +151,13 @@ test('a young community’s site speaks with its own words', async ({ evening })
     await expect(laptop.getByRole('main').locator('.button-primary')).toHaveText(['Plan the next one'])
     await press(laptop, 'Plan the next one')
     await expectToRead(laptop, /^Copy of /)
+    await laptop.getByLabel('Date').fill('2098-03-13')
+    await press(laptop, 'Save draft')
+    await expectToRead(laptop, 'This is a draft.')
+
+    // To do doesn't repeat the card's button.
+    await press(laptop, 'Home')
+    await expect(laptop.getByRole('link', { name: 'Finish the draft' })).toHaveClass(/button-primary/)
   })
 })
 

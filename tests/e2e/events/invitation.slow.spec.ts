@@ -136,6 +136,10 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
     // A live event would lead the home page of other tests.
     await postponeMeeting(event.id)
   })
+
+  await signInAs(page, 'organizer')
+  await page.goto(`/organize/events/${event.id}/guests`)
+  await expect(main).toContainText('Plus-ones and walk-ins take 1 of the seats')
 })
 
 test('whoever comes to add topics to a scheduled invitation doesn’t send it, and keeps their note', async ({

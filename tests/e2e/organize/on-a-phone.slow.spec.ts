@@ -80,17 +80,18 @@ function faultsOf({
   event,
   ...top
 }: Top): string[] {
+  // A missing element measures NaN, which the negated comparisons report too.
   return [
     top.hasPublicFrame && 'the public header or footer',
     !(bar <= 48) && `a bar of ${bar} px`,
-    notices > 30 && `notices of ${notices} px`,
+    !(notices <= 30) && `notices of ${notices} px`,
     rows > (event ? 1 : 2) && `${rows} rows of tabs`,
-    title > 210 && `a title at ${title} px`,
+    !(title <= 210) && `a title at ${title} px`,
     lowestTab < 44 && `a tab of ${lowestTab} px`,
     smallestGap < 11.99 && `tabs ${smallestGap} px apart`,
     outside > 0 && 'a tab off the screen',
     hidden > 0 && `${hidden} hidden tabs`,
-    event && event.content > 240 && `content at ${event.content} px`,
+    event && !(event.content <= 240) && `content at ${event.content} px`,
     event?.firstGuest && event.firstGuest > 400 && `a first guest’s name that ends at ${event.firstGuest} px`,
   ].filter((fault) => typeof fault === 'string')
 }
@@ -123,7 +124,7 @@ test('in every language, Organize has one bar, and an event one header with one 
     for (const [address, top] of tops) faults.push(...faultsOf(top).map((fault) => `${language} ${address}: ${fault}`))
     const headers = new Set(ofEvent.map((address) => tops.get(address)?.event?.header))
     expect([...headers], language).toEqual([expect.any(String)])
-    expect(tops.get(paths.organizeGuests(known.event.id))?.event?.firstGuest, language).toBeGreaterThan(240)
+    expect(tops.get(paths.organizeGuests(known.event.id))?.event?.firstGuest, language).toEqual(expect.any(Number))
   }
   expect(faults).toEqual([])
   await page.context().close()

@@ -132,10 +132,7 @@ export function openRowMenu(row: Locator): Promise<void> {
   return row.locator('summary', { hasText: /^More for / }).click()
 }
 
-/** Opens the menu ⋯ of a page in Organize, which stands above those of its rows. */
+/** Opens the menu ⋯ of a page in Organize. */
 export function openPageMenu(page: Page): Promise<void> {
-  return page
-    .locator('summary', { hasText: /^More for / })
-    .first()
-    .click()
+  return page.locator('.more-menu:not(table *) > summary').click()
 }

@@ -1,7 +1,10 @@
+import { AppRouterContext, type AppRouterInstance } from 'next/dist/shared/lib/app-router-context.shared-runtime'
 import { type ComponentProps, createElement, type ReactElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { GuestToolbar } from '#components/events/guests/guest-toolbar.tsx'
+import { invitationLineOf, outdatedLineOf } from '#components/events/messages/email-lines.tsx'
+import { EmailTimeline } from '#components/events/messages/email-timeline.tsx'
 import { EventBarLinks, EventTabs } from '#components/events/overview/event-header.tsx'
 import { EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
 import { guestFiguresOf } from '#components/events/overview/guest-figures.ts'
@@ -9,6 +12,7 @@ import { nextStepOf } from '#components/events/overview/next-step.ts'
 import { OverviewTopics } from '#components/events/overview/overview-topics.tsx'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
 import { TurnoutSection } from '#components/events/overview/turnout-section.tsx'
+import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { SectionTabs } from '#components/layout/tabs.tsx'
 import { LinkProblemsNotice } from '#components/resources/link-problems-notice.tsx'
 import { PeopleToolbar } from '#components/search/people-toolbar.tsx'
@@ -72,7 +76,7 @@ it('leads to the invitation only while it waits for an organizer, and then to ap
   const button = (announcement: AnnouncementState | null, change = {}) => {
     const times = { startsAt: new Date('2030-02-01'), overAt: new Date('2030-02-02') }
     const managed = { id: 'e', slug: 'chat', parties: [], ...times, ...change } as unknown as ManagedEvent
-    return nextStepOf(managed, announcement, now).button
+    return nextStepOf(managed, { edits: announcement !== null, announcement, now }).button
   }
   const open = { state: 'open', recipients: 5 } as const
   const scheduled = { ...open, sendsAt: new Date('2030-01-20') }
@@ -140,6 +144,24 @@ it('says of a draft that its date has passed, or with guests that it didn’t ha
   expect(shown(true, [{ state: 'going', rsvps: 1, people: 1 }])).toContain('This event didn’t happen')
 })
 
+it('has the sections only for organizers, and the site, Help and the account for everyone', () => {
+  const sidebar = (organizer: boolean) => {
+    const site = { name: 'Tea', logoUrl: null }
+    const nav = createElement(OrganizeNav, {
+      site,
+      person: { name: 'Ana', organizer },
+      theme: 'system',
+      active: 'events',
+      help: 'guests',
+    })
+    return words(createElement(AppRouterContext, { value: {} as AppRouterInstance }, nav))
+  }
+
+  expect(sidebar(true)).toMatch(/^Tea Home Events People Library Settings View site Help Account of\s+Ana/)
+  expect(sidebar(false)).toMatch(/^Tea View site Help Account of\s+Ana/)
+  expect(sidebar(false)).not.toMatch(/Home|Events|People|Library|Settings/)
+})
+
 it('has tabs for the pages of a section, and gives moderators only their pages of an event', () => {
   const ofSection = (active: 'home' | 'offers' | 'mail') => words(createElement(SectionTabs, { active }))
   expect(ofSection('home')).toBe('')
@@ -188,4 +210,22 @@ it('keeps the filter for subscribers while someone has only been asked', () => {
 
   expect(shown(true)).toMatch(/Organizers\s+1 Subscribers\s+0$/)
   expect(shown(false)).toMatch(/Organizers\s+1$/)
+})
+
+it('lists an event’s emails in their order, with what became of the invitation', () => {
+  const now = new Date('2030-01-10')
+  const shown = (announcement: AnnouncementState, newTopics = 0) => {
+    const invitation = invitationLineOf(announcement, { event: { id: 'e', timeZone: 'UTC' }, newTopics, now })
+    const lines = [outdatedLineOf({ kind: 'event-announced', count: 2 }), invitation]
+    return words(createElement(EmailTimeline, { lines, timeZone: 'UTC' })).replace(/\s+/g, ' ')
+  }
+  const open = { state: 'open', recipients: 5 } as const
+  const sent = { state: 'sent', at: now, mailed: 5, finished: true, late: 2, waiting: 0, failed: 1 } as const
+
+  expect(shown(open, 3)).toMatch(
+    /^Invitation Add 3 new topics to the emails Not sent yet Write the invitation .+ 2 emails were out of date/,
+  )
+  expect(shown({ ...open, held: true })).toMatch(/is on hold.*Write the invitation/)
+  expect(shown({ ...open, sendsAt: new Date('2099-01-20') })).toMatch(/invite subscribers on .*Scheduled(?! Write)/)
+  expect(shown(sent)).toMatch(/Emailed to 4 subscribers. 1 invitation couldn’t be sent.*Invite 2 more subscribers/)
 })

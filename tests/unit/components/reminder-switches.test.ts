@@ -19,7 +19,7 @@ function lineOf(view: Partial<ReminderView>, event = {}, facts: Partial<Reminder
     { reminder: 'day', on: true, offForSite: false, at: inHours(5), over: false, sent: 0, ...view },
     {
       event: { id: 'e', mode: 'in-person', status: 'published', overAt: inHours(30), ...event },
-      ...{ asksStillComing: false, regularsSkipDay: false, action, now, ...facts },
+      ...{ asksStillComing: false, regularsSkipDay: false, hasGuestsToThank: false, action, now, ...facts },
     },
   )
   return renderToStaticMarkup(createElement('div', null, text, control))
@@ -29,7 +29,7 @@ function lineOf(view: Partial<ReminderView>, event = {}, facts: Partial<Reminder
 
 it('gives an email that is past, or off for the whole site, no switch, and says so', () => {
   expect(lineOf({})).toBe('Reminds guests and the organizer. [on]')
-  expect(lineOf({ at: inHours(-5) })).toBe('Not sent')
+  expect(lineOf({ at: inHours(-5) })).toBe('Already due. Guests who got their seat since don’t need it.')
   expect(lineOf({ at: inHours(-5), sent: 7 })).toBe('Sent to 7 guests.')
   expect(lineOf({ at: inHours(-23), over: true, on: false })).toBe('Not sent')
   expect(lineOf({}, { status: 'cancelled' })).toBe('Not sent')
@@ -42,6 +42,14 @@ it('gives an email that is past, or off for the whole site, no switch, and says 
 
 it('keeps the switch of a reminder that would still go out if it were turned on', () => {
   expect(lineOf({ at: inHours(-5), on: false })).toContain('[off]')
+})
+
+it('keeps the thank-you’s switch while more guests could get it', () => {
+  const sent = { reminder: 'thanks', at: null, sent: 3 } as const
+
+  expect(lineOf(sent)).toBe('Sent to 3 guests.')
+  expect(lineOf(sent, {}, { hasGuestsToThank: true })).toBe('Sent to 3 guests. [on]')
+  expect(lineOf({ ...sent, on: false })).toBe('Sent to 3 guests. [off]')
 })
 
 it('says what a reminder carries for this event, and who is left out', () => {

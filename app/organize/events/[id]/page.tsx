@@ -2,8 +2,8 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
 import { DirectionsNotice } from '#app/organize/directions-notice.tsx'
-import { notFoundPage, refusedPage } from '#app/organize/guard.tsx'
-import { loadGuestFigures, loadNextSteps, takesTopics } from '#app/organize/load-event-overview'
+import { notFoundPage, refusedPage } from '#app/organize/error-pages.tsx'
+import { loadGuestFigures, loadNextStep, takesTopics } from '#app/organize/load-event-overview'
 import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { EventDetails } from '#components/events/overview/event-details.tsx'
 import { EventMenu } from '#components/events/overview/event-menu.tsx'
@@ -60,8 +60,13 @@ export default async function OrganizeEventPage({
           <RehearsalNotices events={await getRehearsedEvents(id)} />
           <DirectionsNotice directions={directions} place={event.place} savedId={id} />
           {edits ? <StatusNotice {...parts} /> : null}
-          {isPublished ? <NextStepPanel {...(await loadNextSteps(actor, event, view))} /> : null}
-          {isPublished ? <CopyableTextBox label={t('Link to the event')} text={eventUrl(event)} short /> : null}
+          {isPublished ? <NextStepPanel {...(await loadNextStep(actor, event, view))} /> : null}
+          {isPublished ? (
+            // Below a warning too, it would be off a phone's first screen.
+            <div className="*:mt-0 [.notice~&]:order-first">
+              <CopyableTextBox label={t('Link to the event')} text={eventUrl(event)} short />
+            </div>
+          ) : null}
           {isPublished || event.parties.length > 0 ? <OverviewGuests eventId={id} guests={guests} /> : null}
           {past ? <CommentsLink {...parts} /> : <Topics {...parts} />}
         </div>

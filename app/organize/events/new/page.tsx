@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { forbiddenPage } from '#app/organize/guard.tsx'
+import { forbiddenPage } from '#app/organize/error-pages.tsx'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { EventForm } from '#components/events/edit/event-form.tsx'
 import { eventCopyToFormValues, newEventFormDefaults } from '#components/events/edit/event-form-values.ts'
@@ -29,6 +29,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
   const { from, with: withRows } = await searchParams
   const copied = typeof from === 'string' && isId(from) ? await getEventWithGuestCounts(actor, from) : null
   const [site, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
+  // “Plan the next one” passes `with=none`, since the speakers belong to the last event.
   const values: FormValues = copied?.ok
     ? {
         ...eventCopyToFormValues(withRows === 'none' ? { ...copied.value, with: [] } : copied.value),

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { forbiddenPage } from '#app/organize/guard.tsx'
+import { forbiddenPage } from '#app/organize/error-pages.tsx'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { AddPersonForm } from '#components/import/add-person-form.tsx'
 import { PageHeader } from '#components/layout/page.tsx'

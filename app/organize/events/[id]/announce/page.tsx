@@ -1,11 +1,12 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { refusedPage } from '#app/organize/guard.tsx'
+import { refusedPage } from '#app/organize/error-pages.tsx'
 import { saveLimit } from '#app/organize/mail-limit-actions'
 import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
-import { announcementStatusText, isSentByHand } from '#components/events/messages/announcement-texts.ts'
-import { InvitationForm, type InvitationStage } from '#components/events/messages/invitation-form.tsx'
+import { announcementStatusText } from '#components/events/messages/announcement-texts.ts'
+import { InvitationForm } from '#components/events/messages/invitation-form.tsx'
+import { invitationRecipientsOf, invitationStageOf } from '#components/events/messages/invitation-stage.ts'
 import { AddTopicsButton, NewTopics } from '#components/events/messages/new-topics.tsx'
 import { EmailsPerDayForm } from '#components/mail/emails-per-day-form.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
@@ -15,7 +16,7 @@ import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { type AnnouncementState, getAnnouncement, getTopicsToAccept } from '#domains/events/invitations/queries'
+import { getAnnouncement, getTopicsToAccept } from '#domains/events/invitations/queries'
 import { getEventMailForecast } from '#domains/events/invitations/queries-forecast'
 import { getShouldAskForLimit } from '#domains/mail/daily-limit'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
@@ -34,8 +35,8 @@ export default async function AnnouncePage({
   const found = await getAnnouncement(actor, id, readTopicTeaser)
   if (!found.ok) return refusedPage(found.failure)
   const { event, announcement, mail, topics } = found.value
-  const recipients = recipientsOf(announcement)
-  const stage = stageOf(announcement)
+  const recipients = invitationRecipientsOf(announcement)
+  const stage = invitationStageOf(announcement)
 
   const sendsAt = announcement.state === 'open' ? announcement.sendsAt : null
   const forecast = await getEventMailForecast(event, recipients, sendsAt)
@@ -49,7 +50,7 @@ export default async function AnnouncePage({
         <section className="invitation-steps">
           <div className="invitation-start">
             <h2 className="text-lead leading-tight">{t('Invitation')}</h2>
-            {isSentByHand(announcement) ? null : (
+            {stage === 'waiting' ? null : (
               <p className="fact mt-1">{announcementStatusText(announcement, event.timeZone)}</p>
             )}
           </div>
@@ -87,19 +88,6 @@ export default async function AnnouncePage({
       </div>
     </OrganizeEventLayout>
   )
-}
-
-function recipientsOf(announcement: AnnouncementState): number {
-  if (announcement.state === 'closed') return 0
-  return announcement.state === 'open' ? announcement.recipients : announcement.late
-}
-
-/** An invitation that can no longer be sent has no form, and counts as sent. */
-function stageOf(announcement: AnnouncementState): InvitationStage {
-  if (announcement.state !== 'open') return 'sent'
-  if (announcement.held) return 'held'
-
-  return announcement.sendsAt ? 'scheduled' : 'by-hand'
 }
 
 function LimitQuestion({ eventId }: { eventId: string }): ReactNode {

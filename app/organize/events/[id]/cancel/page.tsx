@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { forbiddenPage, refusedPage } from '#app/organize/guard.tsx'
+import { forbiddenPage, refusedPage } from '#app/organize/error-pages.tsx'
 import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { CancelForm } from '#components/events/edit/cancel-form.tsx'
 import { Section } from '#components/layout/page.tsx'

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { refusedPage } from '#app/organize/guard.tsx'
+import { refusedPage } from '#app/organize/error-pages.tsx'
 import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { OrganizeFrame } from '#app/organize/organize-frame.tsx'
 import { CheckInList } from '#components/events/check-in/check-in-list.tsx'

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { formatEmailRecipients } from '#components/events/guests/format-email-recipients.ts'
 import { countSeatsTaken } from '#components/events/guests/guest-counts.ts'
 import { AddGuestForm } from '#components/events/guests/guest-forms.tsx'
-import { GuestMenu, maxCopiedAddresses } from '#components/events/guests/guest-menu.tsx'
+import { canCopyAddresses, GuestMenu } from '#components/events/guests/guest-menu.tsx'
 import { GuestTable } from '#components/events/guests/guest-table.tsx'
 import { GuestToolbar } from '#components/events/guests/guest-toolbar.tsx'
 import { InviteeTable } from '#components/events/guests/invitee-table.tsx'
@@ -18,7 +18,7 @@ import { getInviteeCounts, getInvitees } from '#domains/events/invitations/queri
 import type { ManagedEvent } from '#domains/events/pages/queries'
 import { mayEditEvents, maySeeEmailAddresses } from '#domains/events/policy'
 import { currentActor } from '#lib/http/current-request'
-import { paths } from '#lib/paths'
+import { type GuestsPanel, paths } from '#lib/paths'
 import { typedSearchText } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 import { add, seat } from './actions.ts'
@@ -46,7 +46,7 @@ export async function GuestList(props: Props): Promise<ReactNode> {
   const invitees = inviteeFilter && (await getInvitees(actor, eventId, inviteeFilter.answer, listQuery))
 
   const { search: q, show, sort } = listQuery
-  const href = (change: { page?: number; open?: string }) =>
+  const href = (change: { page?: number; open?: GuestsPanel }) =>
     paths.organizeGuests(eventId, { q, show: inviteeFilter?.show ?? show, sort, ...change })
   const { page, pages } = invitees || guests
 
@@ -79,7 +79,7 @@ export async function GuestList(props: Props): Promise<ReactNode> {
           panel={{ isOpen: asked.open === 'add', closeHref: href({}) }}
         />
       ) : null}
-      {asked.open === 'addresses' && addresses && guests.counts.all <= maxCopiedAddresses ? (
+      {asked.open === 'addresses' && addresses && canCopyAddresses(guests.counts) ? (
         <AddressesToCopy eventId={eventId} closeHref={href({})} />
       ) : null}
       {invitees ? <InviteeTable answer={inviteeFilter.answer} invitees={invitees} search={q} /> : <Rsvps {...props} />}

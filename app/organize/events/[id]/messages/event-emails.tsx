@@ -7,7 +7,12 @@ import { getOutdatedMails } from '#domains/events/changes/queries'
 import { getAnnouncementState, getTopicsToAccept } from '#domains/events/invitations/queries'
 import { getMessages } from '#domains/events/messages/queries'
 import type { ManagedEvent } from '#domains/events/pages/queries'
-import { getAsksStillComing, getRegularsSkipDayReminder, getReminders } from '#domains/events/reminders/queries'
+import {
+  getAsksStillComing,
+  getRegularsSkipDayReminder,
+  getReminders,
+  getThankYouRecipientCount,
+} from '#domains/events/reminders/queries'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import type { Actor } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
@@ -16,7 +21,7 @@ import { remind } from './actions.ts'
 
 /** Lists an event's invitation, messages and automatic emails. */
 export async function EventEmails({ actor, event }: { actor: Actor; event: ManagedEvent }): Promise<ReactNode> {
-  const [announcement, topics, messages, { reminders, kept }, asksStillComing, regularsSkipDay, outdated] =
+  const [announcement, topics, messages, { reminders, kept }, asksStillComing, regularsSkipDay, thanks, outdated] =
     await Promise.all([
       getAnnouncementState(actor, event),
       getTopicsToAccept(actor, event.id, readTopicTeaser),
@@ -24,15 +29,18 @@ export async function EventEmails({ actor, event }: { actor: Actor; event: Manag
       getReminders(actor, event),
       getAsksStillComing(actor, event.id),
       getRegularsSkipDayReminder(actor, event.id),
+      getThankYouRecipientCount(actor, event.id),
       getOutdatedMails(actor, event.id),
     ])
 
   const now = new Date()
   const newTopics = topics?.newTitles.length ?? 0
+  const hasGuestsToThank = Boolean(thanks?.guests)
+  const facts = { event, asksStillComing, regularsSkipDay, hasGuestsToThank, action: remind, now }
   const lines = [
     ...(announcement ? [invitationLineOf(announcement, { event, newTopics, now })] : []),
     ...messages.map((message) => messageLineOf(message, event.id)),
-    ...reminders.map((view) => reminderLineOf(view, { event, asksStillComing, regularsSkipDay, action: remind, now })),
+    ...reminders.map((view) => reminderLineOf(view, facts)),
     ...outdated.map(outdatedLineOf),
   ]
 

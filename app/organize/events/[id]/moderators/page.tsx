@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { refusedPage } from '#app/organize/guard.tsx'
+import { refusedPage } from '#app/organize/error-pages.tsx'
 import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { EventRoles } from '#components/events/roles/event-roles.tsx'
 import { Notice } from '#components/ui/notice.tsx'

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { forbiddenPage, refusedPage } from '#app/organize/guard.tsx'
+import { forbiddenPage, refusedPage } from '#app/organize/error-pages.tsx'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
 import { PageHeader } from '#components/layout/page.tsx'

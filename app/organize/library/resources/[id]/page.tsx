@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { forbiddenPage, refusedPage } from '#app/organize/guard.tsx'
+import { forbiddenPage, refusedPage } from '#app/organize/error-pages.tsx'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
