@@ -212,7 +212,7 @@ export const paths = {
   organizeEdit: (id: string) => `/organize/events/${encodePart(id)}/edit`,
   organizeCancel: (id: string) => `/organize/events/${encodePart(id)}/cancel`,
   organizeAnnounce: (id: string) => `/organize/events/${encodePart(id)}/announce`,
-  organizeNewTopics: (id: string) => `/organize/events/${encodePart(id)}/announce#new-topics`,
+  organizeNewTopics: (id: string) => `/organize/events/${encodePart(id)}/announce?topics=new#new-topics`,
   organizeSendTopics: (id: string) => `/organize/events/${encodePart(id)}/send-topics`,
   organizeThankYou: (id: string) => `/organize/events/${encodePart(id)}/notes/thank-you`,
   organizeNotes: (id: string) => `/organize/events/${encodePart(id)}/notes`,

@@ -23,7 +23,7 @@ export function AuditTable({ rows, of, zone, caption }: Props): ReactNode {
       }
       columns={[
         { label: t('When') },
-        { label: t('Who') },
+        { label: t('Who'), className: 'md:min-w-32' },
         { label: tIn('audit log', 'Action') },
         { label: tIn('audit log', 'Subject') },
       ]}

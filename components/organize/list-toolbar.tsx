@@ -1,4 +1,7 @@
+import { Plus } from 'lucide'
 import type { ReactNode } from 'react'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import { t } from '#lib/translation/t'
 import { type FilterLink, FilterLinks } from './filter-links.tsx'
 
@@ -7,10 +10,10 @@ type ToolbarFilter = FilterLink & { showsWhenEmpty?: boolean }
 
 type Props = { search: ReactNode; filters: readonly ToolbarFilter[]; children: ReactNode }
 
-/** The row above a list of people. It leaves out filters that have no one. `children` are its one action and its menu. */
+/** The row above a list of people. It leaves out filters that have no one, apart from the first, which shows all. `children` are its one action and its menu. */
 export function ListToolbar({ search, filters, children }: Props): ReactNode {
-  const links = filters.flatMap(({ showsWhenEmpty, ...link }) =>
-    link.current || link.count || showsWhenEmpty ? [link] : [],
+  const links = filters.flatMap(({ showsWhenEmpty, ...link }, at) =>
+    at === 0 || link.current || link.count || showsWhenEmpty ? [link] : [],
   )
 
   return (
@@ -19,5 +22,16 @@ export function ListToolbar({ search, filters, children }: Props): ReactNode {
       {links.length > 1 ? <FilterLinks label={t('Show')} links={links} /> : null}
       <div className="toolbar-actions">{children}</div>
     </div>
+  )
+}
+
+/** A toolbar's main action. Phones shorten it to “Add”, which leaves the search its room. */
+export function ToolbarAddLink({ href, label }: { href: string; label: string }): ReactNode {
+  return (
+    <ButtonLink href={href} aria-label={label} variant="secondary" size="small">
+      <Icon of={Plus} />
+      <span className="sm:hidden">{t('Add')}</span>
+      <span className="max-sm:hidden">{label}</span>
+    </ButtonLink>
   )
 }

@@ -1,10 +1,10 @@
-import { Plus } from 'lucide'
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
 import { refusedPage } from '#app/organize/error-pages.tsx'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { PageHeader } from '#components/layout/page.tsx'
+import { ToolbarAddLink } from '#components/organize/list-toolbar.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { AddOrganizer } from '#components/people/add-organizer.tsx'
 import { BlockAddressForm } from '#components/people/block-address-form.tsx'
@@ -12,9 +12,7 @@ import { PeopleMenu } from '#components/people/people-menu.tsx'
 import { PeopleTable } from '#components/people/people-table.tsx'
 import { UnconfirmedSubscribers } from '#components/people/subscriptions/unconfirmed-subscribers.tsx'
 import { PeopleToolbar } from '#components/search/people-toolbar.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { Pager } from '#components/ui/form/pager.tsx'
-import { Icon } from '#components/ui/icon.tsx'
 import { getPeople } from '#domains/organize/queries-people'
 import { peopleQuery } from '#domains/people/manage/schema'
 import type { PeoplePage as Found, PeopleFilter, PeopleQuery } from '#domains/people/manage/view'
@@ -53,10 +51,7 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
         counts={counts}
         hasUnconfirmed={askedToSubscribe.count + unconfirmed > 0}
       >
-        <ButtonLink href={paths.organizeAddPerson()} variant="secondary" size="small">
-          <Icon of={Plus} />
-          {t('Add someone')}
-        </ButtonLink>
+        <ToolbarAddLink href={paths.organizeAddPerson()} label={t('Add someone')} />
         <PeopleMenu listQuery={listQuery} counts={counts} membersOnly={membersOnly} />
       </PeopleToolbar>
       <AddOrganizer key={String(asked.at)} action={add} panel={panel('organizer')} />

@@ -19,22 +19,34 @@ type Props = {
   values: FormValues
   stage: InvitationStage
   recipients: number
-  hasNewTopics: boolean
+  /** Whether there are new topics, and if so, whether adding them is the main button. */
+  adding: 'nothing' | 'main' | 'secondary'
+  /** The notice about the daily limit, if there is one. */
+  forecast: ReactNode
   action: FormAction
-  /** The warnings and topics, which stand between the note and the buttons. */
+  /** The new topics. */
   children: ReactNode
 }
 
 /** Sends the invitation to subscribers, now or later, with a note. Its parts are rows of `.invitation-steps`. */
-export function InvitationForm({ who, values, stage, recipients, hasNewTopics, action, children }: Props): ReactNode {
+export function InvitationForm({
+  who,
+  values,
+  stage,
+  recipients,
+  adding,
+  forecast,
+  action,
+  children,
+}: Props): ReactNode {
   const { state, failure, submit, field, hasError } = useForm(action, {
     scope,
     defaults: (result) => (result.failure ? result.values : values),
   })
   // Not translated: a storage key.
   const draftName = `invitation ${values.id}`
-  const addingIsMain = hasNewTopics && stage !== 'waiting'
-  const send = <SendButton {...{ stage, recipients }} isMain={!addingIsMain && stage !== 'scheduled'} />
+  const sendingIsMain = adding !== 'main' && stage !== 'scheduled'
+  const send = <SendButton {...{ stage, recipients }} isMain={sendingIsMain} />
 
   return (
     <form action={submit} className="contents">
@@ -55,12 +67,14 @@ export function InvitationForm({ who, values, stage, recipients, hasNewTopics, a
         </div>
       </div>
       {children}
-      {hasNewTopics ? <AddTopicsButton isMain={addingIsMain} /> : null}
+      {adding === 'nothing' ? null : <AddTopicsButton isMain={adding === 'main'} />}
+      {forecast}
       <div className="invitation-buttons">
         {stage === 'scheduled' ? null : send}
         {stage === 'sent' ? null : (
           <Schedule
             field={field('inviteDays')}
+            isMain={sendingIsMain}
             isOpen={hasError('inviteDays')}
             title={stage === 'scheduled' || stage === 'held' ? t('Change the day') : t('Send it later')}
           />
@@ -95,15 +109,16 @@ function SendButton({
   )
 }
 
-type ScheduleProps = { field: Omit<FieldProps, 'label'>; title: string; isOpen: boolean }
+type ScheduleProps = { field: Omit<FieldProps, 'label'>; title: string; isOpen: boolean; isMain: boolean }
 
-function Schedule({ field, title, isOpen }: ScheduleProps): ReactNode {
+/** While it is open, CSS tones Send down, so that no one takes it for the way to save the day. */
+function Schedule({ field, title, isOpen, isMain }: ScheduleProps): ReactNode {
   return (
     <details className="fold" open={isOpen}>
       <summary>{title}</summary>
       <div className="mt-2 grid justify-items-start gap-3">
         <TextInput {...field} inputMode="numeric" label={t('Days before the event')} optional />
-        <SubmitButton name="intent" value="save" variant="secondary">
+        <SubmitButton name="intent" value="save" variant={isMain ? 'primary' : 'secondary'}>
           {t('Save schedule')}
         </SubmitButton>
       </div>

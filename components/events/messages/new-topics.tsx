@@ -5,12 +5,15 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
-/** The topics that emails still leave out. Saving or sending the invitation adds them. */
-export function NewTopics({ slug, titles }: { slug: string; titles: readonly string[] }): ReactNode {
+/** `isInForm` is false once there is no invitation to save or send. */
+type Props = { slug: string; titles: readonly string[]; isInForm: boolean }
+
+/** The topics that emails still leave out. */
+export function NewTopics({ slug, titles, isInForm }: Props): ReactNode {
   return (
     <div id="new-topics" className="grid gap-2">
       <p className="fact text-muted">
-        {t('Saving or sending adds these topics to the emails.')}{' '}
+        {isInForm ? t('Saving or sending adds these topics to the emails.') : t('Emails don’t list these topics yet.')}{' '}
         <TextLink href={paths.board(slug)}>{t('Hide one on the board')}</TextLink>
       </p>
       <ul aria-label={t('New topics')} className="new-topics">

@@ -36,7 +36,7 @@ export function reminderLineOf(view: ReminderView, facts: ReminderFacts): EmailL
   const mayReachMore = reminder === 'thanks' && !isPast && !view.offForSite && (facts.hasGuestsToThank || !on)
 
   if (sent > 0 && !mayReachMore) return { ...line, state: 'sent', text: sentText }
-  if (isPast) return { ...line, state: 'not-sent', text: t('Not sent') }
+  if (isPast) return { ...line, ...(!at && { when: '' }), state: 'not-sent', text: t('Not sent') }
   if (view.offForSite) {
     const link = <TextLink href={paths.organizeAutomaticMails()}>{t('Off for events like this')}</TextLink>
     return { ...line, state: 'not-sent', text: link }
@@ -50,7 +50,8 @@ export function reminderLineOf(view: ReminderView, facts: ReminderFacts): EmailL
       <SwitchButton isOn={on} aria-label={title} />
     </SingleButtonForm>
   )
-  return { ...line, state: 'coming', text: sent > 0 ? sentText : contentOf(reminder, facts), control }
+  const text = sent > 0 ? sentText : contentOf(reminder, facts)
+  return { ...line, ...(!on && { when: t('Turned off') }), state: 'coming', text, control }
 }
 
 function isTooLate({ reminder, over }: ReminderView, { event, now }: ReminderFacts): boolean {

@@ -15,6 +15,7 @@ type Facts = { edits: boolean; announcement: AnnouncementState | null; now: Date
 /** What to do next for a published event. */
 export function nextStepOf(event: ManagedEvent, { edits, announcement, now }: Facts): NextStep {
   const board = paths.board(event.slug)
+  const startsSoon = +event.startsAt - +now < 2 * hourMs
 
   if (event.overAt <= now) {
     const text = event.hasNotes || event.hasSharedNotes ? null : t('Share what you learned.')
@@ -22,7 +23,7 @@ export function nextStepOf(event: ManagedEvent, { edits, announcement, now }: Fa
   }
   if (event.boardIsClosed)
     return { text: t('The board is closed, so no one can add topics.'), button: t('Reopen the board…'), href: board }
-  if (announcement && isInvitationToWrite(announcement))
+  if (!startsSoon && announcement && isInvitationToWrite(announcement))
     return {
       text: t('Your subscribers haven’t heard yet.'),
       button: t('Write the invitation'),
@@ -36,8 +37,7 @@ export function nextStepOf(event: ManagedEvent, { edits, announcement, now }: Fa
       href: paths.organizeGuests(event.id),
       toDo: 'approve',
     }
-  if (+event.startsAt - +now < 2 * hourMs)
-    return { text: t('It’s time to run the event.'), button: t('Open the board'), href: board }
+  if (startsSoon) return { text: t('It’s time to run the event.'), button: t('Open the board'), href: board }
 
   return { text: t('See what people want to talk about.'), button: t('See the topics'), href: board }
 }

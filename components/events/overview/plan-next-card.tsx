@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
+import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
@@ -7,6 +8,7 @@ import { coverWithoutEvent } from '#domains/events/pictures/view'
 import type { WhatToPlan } from '#domains/organize/queries-what-to-plan'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { ShortEventTime } from './short-event-time.tsx'
 
 /** Takes the next event's place on Organize's Home while none is published. `accent` is the site's color. */
 export function PlanNextCard({ plan, accent }: { plan: WhatToPlan; accent: string | null }): ReactNode {
@@ -35,7 +37,11 @@ function wordsOf(plan: WhatToPlan): { title: ReactNode; text: ReactNode; button:
     case 'draft':
       return {
         title: <bdi>{plan.event.title}</bdi>,
-        text: t('This is a draft. Only organizers see it.'),
+        text: (
+          <>
+            <Badge>{t('Draft')}</Badge> <ShortEventTime event={plan.event} now={new Date()} />
+          </>
+        ),
         button: t('Finish the draft'),
         href: paths.organizeEvent(plan.event.id),
       }

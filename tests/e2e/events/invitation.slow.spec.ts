@@ -41,6 +41,11 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   await page.getByRole('link', { name: 'Write the invitation' }).click()
   await expect(page.getByLabel('Personal note')).toBeInViewport({ ratio: 1 })
   await expect(page.getByRole('button', { name: /^Send to/ })).toBeInViewport({ ratio: 1 })
+  const sendColor = () =>
+    page.getByRole('button', { name: /^Send to/ }).evaluate((send) => getComputedStyle(send).color)
+  const asMain = await sendColor()
+  await unfold(page, 'Send it later')
+  await expect.poll(sendColor).not.toBe(asMain)
   await page.getByLabel('Personal note').fill('We have **cake**.')
   await page.getByRole('button', { name: 'Send me a test' }).click()
   await expect(page.getByText('It’s on its way to you.')).toBeVisible()
@@ -151,12 +156,14 @@ test('whoever comes to add topics to a scheduled invitation doesn’t send it, a
   const topic = { id: newId(), type: 'propose', title: 'Clock skew' }
   await expect(await page.request.post(`/api/boards/${id}/commands`, { data: topic })).toBeOK()
   const main = page.getByRole('main')
+  const mainButton = main.locator('.button-primary').visible()
   const send = main.getByRole('button', { name: /^Send to/ })
 
+  await page.clock.install()
   await page.goto(`/organize/events/${id}/messages`)
   await main.getByRole('link', { name: 'Add 1 new topic to the emails' }).click()
-  await expect(main.locator('.button-primary')).toHaveText('Add these topics')
-  await expect(main.locator('.button-primary')).toBeInViewport({ ratio: 1 })
+  await expect(mainButton).toHaveText('Add these topics')
+  await expect(mainButton).toBeInViewport({ ratio: 1 })
   await expect(send).toBeHidden()
 
   await page.getByLabel('Personal note').fill('Bring a mug.')
@@ -167,8 +174,11 @@ test('whoever comes to add topics to a scheduled invitation doesn’t send it, a
 
   await unfold(page, 'Send it now')
   await expect(send).toBeVisible()
+  // The clock stands still, so the next press is a second one.
+  await page.clock.pauseAt(Date.now() + 60_000)
   await main.getByRole('button', { name: 'Hold the invitation' }).click()
-  await expect(main.locator('.button-primary')).toHaveText(/^Send to/)
+  await expect(main.getByRole('button', { name: 'Resume the schedule' })).toBeDisabled()
+  await expect(mainButton).toHaveText(/^Send to/)
 })
 
 test('an organizer writes to subscribers without an event', async ({ page, request }) => {

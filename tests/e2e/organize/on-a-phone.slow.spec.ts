@@ -51,6 +51,7 @@ function measureTop() {
     smallestGap: Math.min(...gaps),
     outside: shown.filter(({ box }) => box.left < 0 || box.right > 375).length,
     hidden: links.length - shown.length,
+    search: boxOf('.toolbar input[type=search]')?.width ?? Number.POSITIVE_INFINITY,
     hasPublicFrame: document.querySelector('.site-header, .site-footer') !== null,
     event: header && {
       header: JSON.stringify([header.textContent, boxOf('h1'), boxOf('.tabs')]),
@@ -90,6 +91,7 @@ function faultsOf({
     lowestTab < 44 && `a tab of ${lowestTab} px`,
     smallestGap < 11.99 && `tabs ${smallestGap} px apart`,
     outside > 0 && 'a tab off the screen',
+    top.search < 140 && `a search field of ${top.search} px`,
     hidden > 0 && `${hidden} hidden tabs`,
     event && !(event.content <= 240) && `content at ${event.content} px`,
     event?.firstGuest && event.firstGuest > 400 && `a first guest’s name that ends at ${event.firstGuest} px`,

@@ -85,7 +85,7 @@ it('leads to the invitation only while it waits for an organizer, and then to ap
   expect([button(open), button({ ...open, held: true })]).toEqual(['Write the invitation', 'Write the invitation'])
   expect([button(scheduled), button({ ...open, recipients: 0 })]).toEqual(['See the topics', 'See the topics'])
   expect([button(scheduled, requests), button(null, requests)]).toEqual(['Review RSVPs', 'See the topics'])
-  expect(button(null, { startsAt: now })).toBe('Open the board')
+  expect(button(open, { startsAt: now })).toBe('Open the board')
   expect(button(null, { overAt: now })).toBe('Edit notes')
 })
 
@@ -115,6 +115,8 @@ it('counts seats under Going, and has only the filters with someone, and the cho
   const listQuery = { search: '', show: 'waitlisted', sort: 'order', page: 1 } as const
 
   expect(filters(counts, { seatsTaken: 20 })).toBe('All 19 Going 20')
+  const onlyInvited = { inviteeCounts: { invited: 9, declined: 0, unanswered: 9 } }
+  expect(filters({ all: 0, going: 0, cancelled: 0 }, onlyInvited)).toBe('All 0 No answer 9')
   expect(filters(counts, { seatsTaken: 20, listQuery })).toBe('All 19 Going 20 Waitlist 0')
 })
 

@@ -1,9 +1,10 @@
 'use server'
 
+import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
-import type { FormState, FormValues } from '#components/ui/form/form-state.ts'
+import { type FormState, type FormValues, initialFormState } from '#components/ui/form/form-state.ts'
 import { announceEvent } from '#domains/events/invitations/commands'
 import { announcementBody, shownTopicsBody } from '#domains/events/invitations/schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
@@ -22,6 +23,11 @@ export async function announce(_before: FormState, form: FormData): Promise<Form
     command: (actor, input) => announceEvent(actor, input.id, input),
     done: ({ id, action }) => {
       if (action === 'send' || action === 'send-late') redirect(`${paths.organizeEvent(id)}?done=announced`)
+      if (action === 'hold' || action === 'resume') {
+        // A redirect would render the button anew, and it could no longer tell a second press.
+        refresh()
+        return initialFormState
+      }
 
       const saved = form.get('intent') === 'add-topics' ? 'topics-accepted' : 'saved'
       redirectWithConfirmation(paths.organizeAnnounce(id), action === 'try' ? 'message-tried' : saved)

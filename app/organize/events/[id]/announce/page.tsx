@@ -5,6 +5,7 @@ import { refusedPage } from '#app/organize/error-pages.tsx'
 import { saveLimit } from '#app/organize/mail-limit-actions'
 import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { announcementStatusText } from '#components/events/messages/announcement-texts.ts'
+import { HoldOrResumeForm } from '#components/events/messages/hold-or-resume-form.tsx'
 import { InvitationForm } from '#components/events/messages/invitation-form.tsx'
 import { invitationRecipientsOf, invitationStageOf } from '#components/events/messages/invitation-stage.ts'
 import { AddTopicsButton, NewTopics } from '#components/events/messages/new-topics.tsx'
@@ -13,7 +14,6 @@ import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { SendingForecastNotice } from '#components/mail/sending-forecast-notice.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
-import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncement, getTopicsToAccept } from '#domains/events/invitations/queries'
@@ -41,11 +41,14 @@ export default async function AnnouncePage({
   const sendsAt = announcement.state === 'open' ? announcement.sendsAt : null
   const forecast = await getEventMailForecast(event, recipients, sendsAt)
   const toAccept = await getTopicsToAccept(actor, id, readTopicTeaser)
-  const newTopics = toAccept && <NewTopics slug={event.slug} titles={toAccept.newTitles} />
   const hasForm = announcement.state === 'open' || recipients > 0
+  const newTopics = toAccept && <NewTopics slug={event.slug} titles={toAccept.newTitles} isInForm={hasForm} />
+  const asked = await searchParams
+  // Sending adds the topics too, so it leads unless the organizer came to add them.
+  const adding = stage === 'waiting' && !asked.topics ? 'secondary' : 'main'
 
   return (
-    <OrganizeEventLayout event={event} activePage="messages" help="invitation" done={(await searchParams).done}>
+    <OrganizeEventLayout event={event} activePage="messages" help="invitation" done={asked.done}>
       <div className="grid grid-cols-1 items-start gap-x-12 gap-y-8 lg:grid-cols-2">
         <section className="invitation-steps">
           <div className="invitation-start">
@@ -60,10 +63,10 @@ export default async function AnnouncePage({
               who={actor.id}
               values={{ id, topics, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
               {...{ stage, recipients }}
-              hasNewTopics={toAccept !== null}
+              adding={toAccept ? adding : 'nothing'}
+              forecast={<SendingForecastNotice forecast={forecast} />}
               action={announce}
             >
-              <SendingForecastNotice forecast={forecast} />
               {newTopics}
             </InvitationForm>
           ) : null}
@@ -73,7 +76,9 @@ export default async function AnnouncePage({
               <AddTopicsButton isMain />
             </SingleButtonForm>
           ) : null}
-          {stage === 'scheduled' || stage === 'held' ? <HoldOrResume eventId={id} isHeld={stage === 'held'} /> : null}
+          {stage === 'scheduled' || stage === 'held' ? (
+            <HoldOrResumeForm action={announce} eventId={id} isHeld={stage === 'held'} />
+          ) : null}
         </section>
         <div>
           <MailPreview mail={mail} />
@@ -96,22 +101,5 @@ function LimitQuestion({ eventId }: { eventId: string }): ReactNode {
       <h3 className="mb-3 text-lead leading-tight">{t('Say how many emails a day your plan allows')}</h3>
       <EmailsPerDayForm saved={null} eventId={eventId} action={saveLimit} />
     </Card>
-  )
-}
-
-function HoldOrResume({ eventId, isHeld }: { eventId: string; isHeld: boolean }): ReactNode {
-  return (
-    <SingleButtonForm
-      key={String(isHeld)}
-      action={announce}
-      fields={{ id: eventId, intent: isHeld ? 'resume' : 'hold' }}
-    >
-      <SubmitButton variant="secondary" size="small">
-        {isHeld ? t('Resume the schedule') : t('Hold the invitation')}
-      </SubmitButton>
-      {isHeld ? (
-        <p className="mt-2 text-fine text-muted">{t('If its day has passed, it goes out within minutes.')}</p>
-      ) : null}
-    </SingleButtonForm>
   )
 }

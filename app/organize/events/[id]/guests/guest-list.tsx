@@ -1,4 +1,3 @@
-import { Plus } from 'lucide'
 import type { ReactNode } from 'react'
 import { formatEmailRecipients } from '#components/events/guests/format-email-recipients.ts'
 import { countSeatsTaken } from '#components/events/guests/guest-counts.ts'
@@ -8,10 +7,9 @@ import { GuestTable } from '#components/events/guests/guest-table.tsx'
 import { GuestToolbar } from '#components/events/guests/guest-toolbar.tsx'
 import { InviteeTable } from '#components/events/guests/invitee-table.tsx'
 import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
+import { ToolbarAddLink } from '#components/organize/list-toolbar.tsx'
 import { ToolbarPanel } from '#components/organize/toolbar-panel.tsx'
-import { ButtonLink } from '#components/ui/button.tsx'
 import { Pager } from '#components/ui/form/pager.tsx'
-import { Icon } from '#components/ui/icon.tsx'
 import { getAllGuests, getSeatPools } from '#domains/events/guests/queries'
 import { type GuestListOptions, type GuestsPage, inviteeFilters } from '#domains/events/guests/view'
 import { getInviteeCounts, getInvitees } from '#domains/events/invitations/queries'
@@ -47,7 +45,12 @@ export async function GuestList(props: Props): Promise<ReactNode> {
 
   const { search: q, show, sort } = listQuery
   const href = (change: { page?: number; open?: GuestsPanel }) =>
-    paths.organizeGuests(eventId, { q, show: inviteeFilter?.show ?? show, sort, ...change })
+    paths.organizeGuests(eventId, {
+      q,
+      show: inviteeFilter?.show ?? (show === 'all' ? '' : show),
+      sort: sort === 'order' ? '' : sort,
+      ...change,
+    })
   const { page, pages } = invitees || guests
 
   return (
@@ -58,12 +61,7 @@ export async function GuestList(props: Props): Promise<ReactNode> {
         typed={typedSearchText.parse(asked.q)}
         found={guests}
       >
-        {mayChangeGuests ? (
-          <ButtonLink href={href({ open: 'add' })} variant="secondary" size="small">
-            <Icon of={Plus} />
-            {t('Add a guest')}
-          </ButtonLink>
-        ) : null}
+        {mayChangeGuests ? <ToolbarAddLink href={href({ open: 'add' })} label={t('Add a guest')} /> : null}
         <GuestMenu
           {...{ eventId, listQuery, addresses }}
           counts={guests.counts}

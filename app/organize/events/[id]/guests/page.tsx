@@ -49,7 +49,10 @@ export default async function GuestsPage({
   const onlyOnBoard = await getNamesOnlyOnBoard(actor, id)
   const total = await getAttendanceSoFar(actor, id)
   const declines = guestToRemove?.state === 'to-approve'
-  const toApprove = past || guestToRemove ? [] : await getGuestsToApprove(actor, id)
+  // Approvals would push what the toolbar was asked for off a phone's screen.
+  const usesToolbar =
+    ['q', 'sort', 'page', 'open'].some((name) => asked[name]) || (asked.show && asked.show !== 'to-approve')
+  const toApprove = past || guestToRemove || usesToolbar ? [] : await getGuestsToApprove(actor, id)
   const { search: q, show, sort, page } = listQuery
   return (
     <OrganizeEventLayout event={event} activePage="guests" done={asked.done}>

@@ -1,16 +1,18 @@
 'use server'
 
+import { refresh } from 'next/cache'
 import { runForm } from '#app/run-form'
-import type { FormState } from '#components/ui/form/form-state.ts'
+import { type FormState, initialFormState } from '#components/ui/form/form-state.ts'
 import { setReminderEnabled } from '#domains/events/reminders/commands'
 import { eventReminderSwitch } from '#domains/events/reminders/schema'
-import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
-import { paths } from '#lib/paths'
 
-/** Switches a reminder of this event on or off. */
+/** Switches a reminder of this event on or off. The switch shows the result, and a redirect would scroll away from it. */
 export async function remind(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, eventReminderSwitch, {
     command: setReminderEnabled,
-    done: ({ id }) => redirectWithConfirmation(paths.organizeMessages(id), 'saved'),
+    done: () => {
+      refresh()
+      return initialFormState
+    },
   })
 }
