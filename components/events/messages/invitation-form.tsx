@@ -1,6 +1,6 @@
 'use client'
 
-import type { ReactNode } from 'react'
+import type { ReactNode, SyntheticEvent } from 'react'
 import { type FieldProps, TextArea, TextInput } from '#components/ui/field.tsx'
 import { ErrorSummary } from '#components/ui/form/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/ui/form/form-state.ts'
@@ -80,7 +80,7 @@ export function InvitationForm({
           />
         )}
         {stage === 'scheduled' && recipients > 0 ? (
-          <details className="fold">
+          <details className="fold" onToggle={showIfOpened}>
             <summary>{t('Send it now')}</summary>
             <div className="mt-2">{send}</div>
           </details>
@@ -89,6 +89,11 @@ export function InvitationForm({
       <p className="fact -mt-1.5 text-muted">{t('People who already answered aren’t included.')}</p>
     </form>
   )
+}
+
+/** An open fold moves to a row of its own, which on a phone can be below the screen. */
+function showIfOpened({ currentTarget: fold }: SyntheticEvent<HTMLDetailsElement>): void {
+  if (fold.open) fold.scrollIntoView({ block: 'nearest' })
 }
 
 function SendButton({
@@ -114,7 +119,7 @@ type ScheduleProps = { field: Omit<FieldProps, 'label'>; title: string; isOpen: 
 /** While it is open, CSS tones Send down, so that no one takes it for the way to save the day. */
 function Schedule({ field, title, isOpen, isMain }: ScheduleProps): ReactNode {
   return (
-    <details className="fold" open={isOpen}>
+    <details className="fold" open={isOpen} onToggle={showIfOpened}>
       <summary>{title}</summary>
       <div className="mt-2 grid justify-items-start gap-3">
         <TextInput {...field} inputMode="numeric" label={t('Days before the event')} optional />

@@ -45,6 +45,7 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
     page.getByRole('button', { name: /^Send to/ }).evaluate((send) => getComputedStyle(send).color)
   const asMain = await sendColor()
   await unfold(page, 'Send it later')
+  await expect(page.getByRole('button', { name: 'Save schedule' })).toBeInViewport()
   await expect.poll(sendColor).not.toBe(asMain)
   await page.getByLabel('Personal note').fill('We have **cake**.')
   await page.getByRole('button', { name: 'Send me a test' }).click()
