@@ -15,6 +15,8 @@ export async function sendEveryMail(prepare?: () => Promise<unknown>): Promise<S
   onTestFinished(() => fetching.mockRestore())
 
   const client = new Pool({ connectionString: env().databaseUrl, max: 1 })
+  // `end` resolves before the connection has closed, so dropping the test's database can still cut it.
+  client.on('error', () => undefined)
   onTestFinished(() => client.end())
   const site = { client, base: env().siteUrl, secret: 'no one signs in', instance: 'test' }
   const world = await makeWorld(site)
