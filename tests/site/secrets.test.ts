@@ -129,6 +129,8 @@ const guestLists = () =>
   [world.event.id, world.past.id].flatMap((eventId) => [
     paths.organizeEvent(eventId),
     paths.organizeGuests(eventId, { show: 'waitlisted' }),
+    paths.organizeGuests(eventId, { show: 'to-approve' }),
+    paths.organizeGuests(eventId, { open: 'addresses' }),
     paths.organizeDoor(eventId),
     paths.organizeDoor(eventId, world.bystander.id),
     paths.organizeModerators(eventId),
@@ -210,7 +212,7 @@ test('gives the email addresses of guests to organizers only', async () => {
       expect(told).toEqual(
         expect.arrayContaining([
           paths.api.guestsFile(world.event.id),
-          paths.organizeGuests(world.event.id, { show: 'waitlisted' }),
+          paths.organizeGuests(world.event.id, { show: 'to-approve' }),
           paths.organizeDoor(world.event.id),
           paths.organizeModerators(world.event.id),
         ]),
