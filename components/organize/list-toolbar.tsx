@@ -10,7 +10,10 @@ type ToolbarFilter = FilterLink & { showsWhenEmpty?: boolean }
 
 type Props = { search: ReactNode; filters: readonly ToolbarFilter[]; children: ReactNode }
 
-/** The row above a list of people. It leaves out filters that have no one, apart from the first, which shows all. `children` are its one action and its menu. */
+/**
+ * The row above a list of people. It leaves out filters that have no one, apart from the first, which shows all.
+ * `children` are its one action and its menu.
+ */
 export function ListToolbar({ search, filters, children }: Props): ReactNode {
   const links = filters.flatMap(({ showsWhenEmpty, ...link }, at) =>
     at === 0 || link.current || link.count || showsWhenEmpty ? [link] : [],

@@ -34,6 +34,12 @@ test('an organizer reads answers, declines one RSVP with a reason, and approves 
 
   await page.goto(`/organize/events/${id}/guests`)
   await expect(page.getByRole('listitem').filter({ hasText: 'Cy’s topic' })).toContainText('Lunch? Vegan')
+  await page.getByRole('link', { name: 'Add a guest' }).click()
+  await expect(page.getByRole('button', { name: 'Add guest' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Approve all' })).toHaveCount(0)
+  await page.getByRole('link', { name: 'Decline Cy' }).click()
+  await page.getByRole('link', { name: 'Cancel', exact: true }).click()
+  await expect(page.getByRole('button', { name: 'Approve all' })).toBeVisible()
   await page.getByRole('link', { name: 'Decline Cy' }).first().click()
   await page.getByLabel('Reason').fill('This one is for members.')
   await page.getByRole('button', { name: 'Decline RSVP' }).click()

@@ -17,7 +17,7 @@ import {
   getRemovableGuest,
 } from '#domains/events/guests/queries'
 import { guestListQuery } from '#domains/events/guests/schema'
-import { guestDisplayName } from '#domains/events/guests/view'
+import { type GuestListOptions, guestDisplayName } from '#domains/events/guests/view'
 import { getEventWithGuestCounts } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
 import type { EventStatus } from '#domains/events/rules-status'
@@ -49,10 +49,7 @@ export default async function GuestsPage({
   const onlyOnBoard = await getNamesOnlyOnBoard(actor, id)
   const total = await getAttendanceSoFar(actor, id)
   const declines = guestToRemove?.state === 'to-approve'
-  // Approvals would push what the toolbar was asked for off a phone's screen.
-  const usesToolbar =
-    ['q', 'sort', 'page', 'open'].some((name) => asked[name]) || (asked.show && asked.show !== 'to-approve')
-  const toApprove = past || guestToRemove || usesToolbar ? [] : await getGuestsToApprove(actor, id)
+  const toApprove = past || guestToRemove || usesToolbar(listQuery, asked) ? [] : await getGuestsToApprove(actor, id)
   const { search: q, show, sort, page } = listQuery
   return (
     <OrganizeEventLayout event={event} activePage="guests" done={asked.done}>
@@ -107,6 +104,16 @@ export default async function GuestsPage({
       ) : null}
     </OrganizeEventLayout>
   )
+}
+
+/** Whether the viewer has asked the toolbar for something, which approvals above it would push off a phone's screen. */
+function usesToolbar(
+  { search, sort, page }: GuestListOptions,
+  { show = 'all', open }: Record<string, unknown>,
+): boolean {
+  if (show === 'to-approve') return false
+
+  return Boolean(search || open) || show !== 'all' || sort !== 'order' || page > 1
 }
 
 function emptyGuestListText(status: EventStatus, past: boolean): string {
