@@ -19,7 +19,7 @@ export async function GettingStarted(): Promise<ReactNode> {
   if (stage === 'empty') redirect(paths.welcome())
   if (stage === 'sample' && env().mode === 'production')
     return (
-      <Notice silent title={t('This site has the sample community.')} className="mb-5">
+      <Notice silent title={t('This site has the sample community.')} className="mt-6">
         <SingleButtonForm action={hideChecklist} fields={{}} className="flex flex-wrap items-center gap-4">
           <TextLink href={paths.welcome()}>{t('Replace it with your own')}</TextLink>
           <ConfirmButton

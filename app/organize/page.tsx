@@ -19,7 +19,6 @@ import { getRehearsedEvents } from '#domains/board/queries-rehearsals'
 import { getQuietSeries } from '#domains/events/breaks/queries'
 import { getEventWithGuestCounts, getNextEvent } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
-import { isMeetingTime } from '#domains/events/rules-meeting-time'
 import { getBackupStatus, getHealthProblems } from '#domains/health/queries'
 import { getOpenActions } from '#domains/notes/action-items/action-items'
 import { getTopicCount, getTurnout } from '#domains/notes/feedback/turnout'
@@ -56,7 +55,6 @@ export default async function OrganizeHomePage({ searchParams }: PageProps<'/org
     )
 
   const [card, site, turnout] = await Promise.all([loadCard(actor), currentSite(), getTurnout(actor, wanted)])
-  const isMeetingNow = card.kind === 'event' && isMeetingTime(card.next.event, new Date())
   const create = (
     <ButtonLink href={paths.organizeNewEvent()} variant="secondary" size="small">
       <Icon of={Plus} />
@@ -69,10 +67,10 @@ export default async function OrganizeHomePage({ searchParams }: PageProps<'/org
       <SuccessNotice done={listQuery.done} />
       <PageHeader title={t('Home')} actions={card.kind === 'first' ? null : create} />
       <RehearsalNotices events={await getRehearsedEvents()} namesEvents />
-      {isMeetingNow ? null : <GettingStarted />}
       {turnout.page > 1 ? null : (
         <>
           {card.kind === 'event' ? <NextEventCard {...card} /> : <PlanNextCard plan={card} accent={site.accent} />}
+          <GettingStarted />
           <ToDos actor={actor} card={card} />
         </>
       )}

@@ -63,7 +63,7 @@ export function SetupChecklist({ done, mode, hide }: Props): ReactNode {
   const steps = stepsOf(done, mode)
 
   return (
-    <Card as="section" aria-labelledby="first-steps" className="mb-10">
+    <Card as="section" aria-labelledby="first-steps" className="mt-6">
       <div className="flex flex-wrap items-center justify-between gap-x-4">
         <h2 id="first-steps" className="text-title">
           {steps.every(({ isDone }) => isDone) ? t('You’re all set') : t('First steps')}

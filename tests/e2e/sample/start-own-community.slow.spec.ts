@@ -52,6 +52,8 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
     'Import your events, notes, and links',
   ])
   await expect(steps.getByRole('listitem').last()).toContainText(/Put the site online.*npm run deploy/)
+  // The checklist fills a phone's screen, so the main button comes before it.
+  await expect(page.getByRole('main')).toContainText(/New event.*First steps/)
   await expect(page.getByRole('banner')).toContainText('Tea Chat')
   expect(globSync(`${site.folder}/backups/*-before-own-community.backup.gz`)).toHaveLength(1)
   expect(await axeFindings(page)).toEqual([])
