@@ -94,7 +94,9 @@ const hiddenPixels = (one: Element) => one.scrollHeight - one.clientHeight + one
 type Spot = { key: string; left: number; right: number; top: number; bottom: number }
 
 /** The buttons of the bottom bar, without its message: what each does, and where it is. */
-function barOf(page: Page): Promise<Spot[]> {
+async function barOf(page: Page): Promise<Spot[]> {
+  // A pressed button is a pixel lower, and stays pressed for a moment after a tap.
+  await expect(bottomBar(page).locator('.button:active')).toHaveCount(0)
   return bottomBar(page)
     .locator('.button:visible:not(.bar-middle *)')
     .evaluateAll((all) =>
