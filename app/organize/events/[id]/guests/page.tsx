@@ -106,7 +106,10 @@ export default async function GuestsPage({
   )
 }
 
-/** Whether the viewer has asked the toolbar for something, which approvals above it would push off a phone's screen. */
+/**
+ * Whether the viewer has asked the toolbar for something, which approvals above it would push off a phone's screen.
+ * `show` is read as it was sent, since the list's options leave out the filters for invited people.
+ */
 function usesToolbar(
   { search, sort, page }: GuestListOptions,
   { show = 'all', open }: Record<string, unknown>,
