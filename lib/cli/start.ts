@@ -10,6 +10,7 @@ import { currentVersionFolder, serve } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, connectAndMigrateDatabase } from '#lib/cli/serve/site'
 import { upgradeRunningSite } from '#lib/cli/serve/upgrade'
 import { findBinariesForDataFolder } from '#lib/db/embedded/postgres-launch-config'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { checkMigratable } from '#lib/db/migrate/migrate'
 import { isProcessWithSignatureAlive } from '../programs/processes.mjs'
 
@@ -29,6 +30,7 @@ await runCommand(async (lifecycle) => {
     isProcessWithSignatureAlive(site.keeper)
   if (!after && !upgrades) await checkPort(given)
   if (given.databaseUrl) await checkMigratable(given.directUrl)
+  else if (upgrades) await lifecycle.open(() => checkRunningDatabase(dataFolder(given.mode)))
   // Downloads PostgreSQL during the build. A failure is reported when the database opens.
   else findBinariesForDataFolder(dataFolder(given.mode)).catch(() => {})
   await lifecycle.open(ensurePrismaClient)
@@ -43,3 +45,10 @@ await runCommand(async (lifecycle) => {
   await lifecycle.open(() => ensureInitialData(env))
   await serve(lifecycle, env, { build, after })
 })
+
+/** This can't wait until the migration: a renewed PostgreSQL restarts, and then shows no connections of the running site. */
+async function checkRunningDatabase(folder: string): Promise<void> {
+  const database = await startEmbeddedPostgres(folder)
+
+  await checkMigratable(database.url).finally(database.stop)
+}

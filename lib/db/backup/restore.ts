@@ -1,7 +1,6 @@
 import { pipeline } from 'node:stream/promises'
 import type { Client } from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
-import { listenerName } from '#lib/db/connection'
 import { BackupError, DamagedBackupError, NewerBackupError } from '#lib/db/errors'
 import type { SiteAccess } from '#lib/db/generated/client'
 import { unlockAllJobs } from '#lib/db/job-queue-sql'
@@ -13,6 +12,7 @@ import {
   withMigrationLock,
 } from '#lib/db/migrate/migrate'
 import { assertCanMigrateFrom, assertPrivileges } from '#lib/db/migrate/preconditions'
+import { isUsedBySite } from '#lib/db/migrate/previous-release'
 import { migrationNames } from '#lib/db/migrate/read-migration-files'
 import { siteModeOf } from '#lib/env'
 import { type BackupFooter, type BackupHeader, listTablesToBackUp, type TableHeader } from './backup.ts'
@@ -41,25 +41,11 @@ type RestoredToken = { name: string; owner: string }
 export async function restoreBackup(databaseUrl: string, file: string): Promise<RestoreResult> {
   const { head, end } = await verifyBackup(file)
   await assertKnownVersion(head, file)
-  const isLocal = siteModeOf(process.env) === 'local'
 
-  const isFromLocalMode = await withMigrationLock(databaseUrl, async (client) => {
-    await assertPrivileges(client)
-    await assertCanMigrateFrom(client, head.migrations)
-    await assertEmptyDatabase(client, head)
-    await applyMigrations(databaseUrl, head.migrations)
-    await migrateJobQueueTables(databaseUrl)
-    await client.query('BEGIN')
-    await restoreTables(client, file, await listTablesToBackUp(client))
-    if ((await readRestoredAccess(client)) === 'members') await assertNoServerRuns(client)
-    const wasLocal = await wasMadeInLocalMode(client, head)
-    if (!isLocal && !wasLocal) await recordRestore(client, head.madeAt)
-    await client.query('COMMIT')
-    return wasLocal
-  })
-
+  const isFromLocalMode = await loadBackup(databaseUrl, file, head)
   const migrated = await migrate(databaseUrl)
-  if (isLocal) await withMigrationLock(databaseUrl, silenceWebhooks)
+  if (isLocal()) await withMigrationLock(databaseUrl, silenceWebhooks)
+
   return {
     madeAt: head.madeAt,
     rows: end.rows,
@@ -68,6 +54,28 @@ export async function restoreBackup(databaseUrl: string, file: string): Promise<
     tokens: await withMigrationLock(databaseUrl, listRestoredAccessTokens),
     access: await withMigrationLock(databaseUrl, readRestoredAccess),
   }
+}
+
+const isLocal = () => siteModeOf(process.env) === 'local'
+
+/** Fills an empty database with a verified backup, in the backup's own schema. Returns whether that is from local mode. */
+export function loadBackup(databaseUrl: string, file: string, head: BackupHeader): Promise<boolean> {
+  return withMigrationLock(databaseUrl, async (client) => {
+    await assertPrivileges(client)
+    await assertCanMigrateFrom(client, head.migrations)
+    await assertEmptyDatabase(client, head)
+    await assertSiteIsStopped(client)
+
+    await applyMigrations(databaseUrl, head.migrations)
+    await migrateJobQueueTables(databaseUrl)
+
+    await client.query('BEGIN')
+    await restoreTables(client, file, await listTablesToBackUp(client))
+    const wasLocal = await wasMadeInLocalMode(client, head)
+    if (!isLocal() && !wasLocal) await recordRestore(client, head.madeAt)
+    await client.query('COMMIT')
+    return wasLocal
+  })
 }
 
 /** @throws BackupError if a newer version of Quorum made the backup */
@@ -92,23 +100,19 @@ async function silenceWebhooks(client: Client): Promise<void> {
   await client.query('UPDATE public."Webhook" SET "silent" = true')
 }
 
-/** Reads the row as JSON, since the schema of an earlier release lacks the column. */
 async function readRestoredAccess(client: Client): Promise<SiteAccess> {
-  const { rows } = await client.query<{ access: SiteAccess | null }>(
-    `SELECT to_jsonb(site)->>'access' AS "access" FROM public."Site" site`,
-  )
+  const { rows } = await client.query<{ access: SiteAccess }>('SELECT "access" FROM public."Site"')
   return rows[0]?.access ?? 'public'
 }
 
-/** A server remembers that the empty database was public, and would show the restored rows to strangers. */
-async function assertNoServerRuns(client: Client): Promise<void> {
-  const { rowCount } = await client.query(
-    'SELECT FROM pg_catalog.pg_stat_activity WHERE datname = current_database() AND application_name = $1',
-    [listenerName],
-  )
-  if (rowCount)
+/**
+ * A server remembers that the empty database was public, and would show a members' site to strangers. A worker would run
+ * the backup's jobs before the restore has ended.
+ */
+async function assertSiteIsStopped(client: Client): Promise<void> {
+  if (await isUsedBySite(client))
     throw new BackupError(
-      'This backup is of a site for members only, and a server is using the database. Nothing was restored. Stop the site and its workers, and try again.',
+      'A server or a worker is using the database. Nothing was restored. Stop the site and its workers, and try again.',
     )
 }
 

@@ -9,6 +9,7 @@ import {
   assertPrivileges,
   warnIfSupabaseExposesTables,
 } from './preconditions.ts'
+import { assertHasRequiredMigration, assertNoOlderReleaseRuns, recordRequiredMigration } from './previous-release.ts'
 import { migrationNames, readMigrationSql } from './read-migration-files.ts'
 
 /** If two processes start at once, this advisory lock lets one migrate while the other waits. */
@@ -55,12 +56,17 @@ export async function checkMigratable(databaseUrl: string): Promise<void> {
   }
 }
 
-/** The migrations that a database lacks. If there are any, checks that the role may apply them. */
+/** The migrations that a database lacks. Throws a DatabaseError if this version may not apply them, or use it. */
 async function pendingMigrations(client: Client): Promise<{ isNew: boolean; pending: string[] }> {
   const done = await explainPermissionErrors(client, () => appliedMigrations(client))
-  const pending = (await migrationNames()).filter((name) => !done.includes(name))
+  const known = await migrationNames()
+  const pending = known.filter((name) => !done.includes(name))
+
+  await assertHasRequiredMigration(client, known)
   if (pending.length > 0) await assertPrivileges(client)
   await assertCanMigrateFrom(client, done)
+  await assertNoOlderReleaseRuns(client, done)
+
   return { isNew: done.length === 0, pending }
 }
 
@@ -133,6 +139,7 @@ async function applyMigration(client: Client, name: string, script: string): Pro
        VALUES (gen_random_uuid(), $1, $2, clock_timestamp(), 1)`,
       [name, hash('sha256', script)],
     )
+    await recordRequiredMigration(client)
     await client.query('COMMIT')
   } catch (error) {
     const { message, detail, hint } = error as Error & { detail?: string; hint?: string }

@@ -1,5 +1,4 @@
 import type { Client } from 'pg'
-import { DatabaseError } from '#lib/db/errors'
 import { shiftedJobTimes } from '#lib/db/job-queue-sql'
 import { log } from '#lib/log'
 import { dayAfter, localTimeToInstant } from '#lib/time/dates'
@@ -44,13 +43,11 @@ const shiftedColumns: (readonly [table: string, column: string, condition?: stri
 /**
  * Corrects the times that an earlier release stored on a server outside UTC. The rows themselves show the shift, so this
  * also works for a backup from another server, and a second run changes nothing.
- * @throws DatabaseError if the earlier release still runs
  */
 export async function correctShiftedTimes(client: Client, serverZone: string): Promise<void> {
   const events = await readEventTimeSamples(client)
   const samples = [...events, ...(await readSignInTimeSamples(client))]
   if (!samples.some(differsByZoneOffset)) return
-  await assertOldReleaseStopped(client)
   const zone = await inferZoneFromTimeShifts(client, samples, [
     'UTC',
     serverZone,
@@ -115,20 +112,6 @@ async function inferZoneFromTimeShifts(client: Client, samples: Sample[], likely
     [samples.map(({ stored }) => stored), samples.map(({ right }) => right), likely],
   )
   return rows[0]?.name ?? 'UTC'
-}
-
-/** Throws if the old release still runs: it would misread the corrected times in emails, and store new wrong ones. */
-async function assertOldReleaseStopped(client: Client): Promise<void> {
-  // Count only connections that bypass any pooler, because a pooler's connections stay open after the site stops.
-  const { rowCount } = await client.query(
-    `SELECT FROM pg_stat_activity
-      WHERE datname = current_database() AND application_name IN ('quorum-worker', 'quorum-listen', 'quorum-limits')`,
-  )
-  if (!rowCount) return
-  throw new DatabaseError(
-    'This upgrade corrects times that were stored in the database’s time zone, and the running version would misread them. ' +
-      'Nothing was changed. Stop the site and its worker, then start it again. With systemd: systemctl restart quorum',
-  )
 }
 
 async function correctShiftedTimeColumns(client: Client, zone: string): Promise<void> {

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { restoreBackup } from '#lib/db/backup/restore'
+import { loadBackup, restoreBackup, verifyBackup } from '#lib/db/backup/restore'
 import { boardDb, db } from '#lib/db/client'
 import { newClient, newPool, readServerDefaultTimeZone, UtcClient } from '#lib/db/connection'
 import { migrate } from '#lib/db/migrate/migrate'
@@ -7,7 +7,6 @@ import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { correctShiftedTimes } from '#lib/db/migrate/shifted-times'
 import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { databaseUrl } from '#tests/support/database/database'
-import { fingerprint } from '#tests/support/database/dump'
 import { rowsOf } from '#tests/support/database/rows'
 
 const shiftedBackup = 'tests/fixtures/releases/0.2.0-los-angeles.backup.gz'
@@ -93,20 +92,15 @@ async function expectRightHistory(url: string): Promise<void> {
   expect(minutes).toEqual([{ at: new Date('2026-12-25T12:02Z') }])
 }
 
-/** The database of the backup as 0.2.0 left it. That version's worker is connected, which stops the upgrade. */
-async function runningSite() {
+/** The database of the backup as 0.2.0 left it. */
+async function stoppedSite(): Promise<string> {
   const url = await emptyDatabase()
-  const worker = await connect(url, 'quorum-worker')
-  await expect(restoreBackup(url, shiftedBackup)).rejects.toThrow('Stop the site and its worker')
-  return { url, stop: () => worker.query("SET application_name = 'stopped'") }
+  await loadBackup(url, shiftedBackup, (await verifyBackup(shiftedBackup)).head)
+  return url
 }
 
-it('keeps the wall times of a site in Los Angeles time, and changes nothing while the old version runs', async () => {
-  const { url, stop } = await runningSite()
-  const before = await fingerprint(url)
-  await expect(migrate(url)).rejects.toThrow('systemctl restart quorum')
-  expect(await fingerprint(url)).toEqual(before)
-  await stop()
+it('keeps the wall times of a site in Los Angeles time', async () => {
+  const url = await stoppedSite()
   // As if a first start was killed between the correction and the migrations.
   await correctShiftedTimes(await connect(url, 'quorum-test'), 'America/Los_Angeles')
   await migrate(url)
@@ -114,8 +108,7 @@ it('keeps the wall times of a site in Los Angeles time, and changes nothing whil
 })
 
 it('corrects a site without events, whose emails from the future would block sign-in', async () => {
-  const { url, stop } = await runningSite()
-  await stop()
+  const url = await stoppedSite()
   await rowsOf(url, 'DELETE FROM "Event"')
   await migrate(url)
   await expectRightHistory(url)
@@ -127,9 +120,8 @@ it('corrects a backup from Los Angeles time on a server in another zone', async 
   await expectRightTimes(url)
 })
 
-it('leaves times that were written in UTC alone, and upgrades beside the old version', async () => {
+it('leaves times that were written in UTC alone', async () => {
   const url = await emptyDatabase()
-  await connect(url, 'quorum-worker')
   await restoreBackup(url, 'tests/fixtures/releases/0.2.0.backup.gz')
   await expectRightTimes(url)
 })
