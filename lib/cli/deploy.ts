@@ -18,7 +18,7 @@ import { describeRecovery } from '#lib/cli/ssh/recovery-notice'
 import { confirmRecovery } from '#lib/cli/ssh/recovery-questions'
 import { savedBackupFile, setAsideBackupFile } from '#lib/cli/ssh/saved-site'
 import { checkServer, inspectServer, type Server } from '#lib/cli/ssh/server'
-import { describeVersion, refuseToGoBack, type Version } from '#lib/cli/ssh/versions'
+import { describeVersion, mayOverlap, refuseToGoBack, type Version } from '#lib/cli/ssh/versions'
 import { withLock } from '#lib/db/embedded/lock-file'
 import { minuteMs } from '#lib/time/lengths'
 
@@ -161,11 +161,14 @@ async function upgrade({ flags, connection, server, files, version }: Deploy, in
   await checkServer(server)
 
   printStep(`${describeVersion(version)} replaces ${describeVersion(installed)} on ${connection.address.text}`)
+  const handover = mayOverlap(installed) ? 'reload' : 'restart'
+  if (handover === 'restart')
+    printStep('this skips a release, so the site stops for a moment, and the only way back is the backup')
   if (flags['dry-run']) return printStep('this was a dry run: nothing is installed')
 
   rememberUnfinishedServer(connection.address)
   await addPackage(files)
-  await connection.uploadAndInstall(files, ['upgrade', server.folder, version.build, installed.build])
+  await connection.uploadAndInstall(files, ['upgrade', server.folder, version.build, installed.build, handover])
 
   printStep(`${describeVersion(version)} is running`)
 }

@@ -1,6 +1,6 @@
 # The server's part of `npm run deploy`. It runs as root, from the folder with the uploaded files, and removes that folder.
 #   install.sh first FOLDER BUILD DOMAIN [FLAG OF SETUP]...
-#   install.sh upgrade FOLDER BUILD INSTALLED-BUILD
+#   install.sh upgrade FOLDER BUILD INSTALLED-BUILD reload|restart
 #   install.sh unchanged FOLDER BUILD
 set -eu
 umask 022
@@ -142,7 +142,7 @@ upgrade() {
   # A unit of its own goes on if the connection is lost. /etc/environment may name a proxy for npm.
   systemd-run --quiet --collect --unit=quorum-upgrade --property=StandardOutput=append:$state/log \
     --property=EnvironmentFile=-/etc/environment \
-    sh $state/replace-package.sh upgrade "$folder" "$build"
+    sh $state/replace-package.sh upgrade "$folder" "$build" "$2"
   trap 'refuse "The upgrade goes on without you. Run the same command again to make sure that it worked."' INT
   # The last second lets tail read the last lines.
   { while is_upgrading; do sleep 1; done; sleep 1; } 9>&- &

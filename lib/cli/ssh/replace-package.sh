@@ -1,6 +1,7 @@
 # Replaces the package of a site, and puts the old one back unless the new one answers. install.sh starts it.
-#   replace-package.sh upgrade FOLDER BUILD
-#   replace-package.sh install FOLDER BUILD    only installs, for a first deploy
+#   replace-package.sh upgrade FOLDER BUILD reload     the old version serves until the new one does
+#   replace-package.sh upgrade FOLDER BUILD restart    the old version can't use the new schema, so it stops first
+#   replace-package.sh install FOLDER BUILD            only installs, for a first deploy
 # It runs as root, so it starts nothing from .data or /var/lib/quorum, which the site's account can change.
 set -eu
 umask 022
@@ -48,14 +49,20 @@ answers() {
 
 main_pid() { systemctl show --value --property=MainPID quorum; }
 
-# A reload ends once the new version listens. A site that was down is started instead, which takes longer.
+# A reload ends once the new version listens. A start ends at once, so its migrations take their time in `answers_within`.
+reload() { systemctl reload-or-restart quorum 2>/dev/null && answers_within 180 "$1"; }
+restart() { systemctl restart quorum 2>/dev/null && answers_within 900 "$1"; }
+
 serve() {
   systemctl reset-failed quorum 2>/dev/null || true
-  systemctl reload-or-restart quorum 2>/dev/null || return
-  pid=$(main_pid)
-  deadline=$(($(date +%s) + 180))
+  "$2" "$1"
+}
 
-  until answers "$1"; do
+answers_within() {
+  pid=$(main_pid)
+  deadline=$(($(date +%s) + $1))
+
+  until answers "$2"; do
     if [ "$pid" = 0 ] || [ "$(main_pid)" != "$pid" ] || [ "$(date +%s)" -gt $deadline ]; then return 1; fi
     sleep 1
   done
@@ -88,7 +95,7 @@ mark_as_serving() {
 put_old_package_back() {
   if [ "$(build_in $package)" != "$old" ] && ! install_package "$old"; then
     printf '\nnpm couldn’t put the old package back either. Don’t restart the site before a deploy has worked.\n'
-  elif serve "$old"; then
+  elif serve "$old" reload; then
     mark_as_serving "$old"
     printf '\nThe old version is installed, and serves. Any new migrations stay.\n'
   else
@@ -96,25 +103,49 @@ put_old_package_back() {
   fi
 }
 
+# The site makes a backup before it migrates. Prints the first one of this upgrade, if there is one.
+find_backup_before_migrations() {
+  find "$(setting QUORUM_DATA)/backups" -maxdepth 1 -type f -newer $state/before/packed.json \
+    -regex '.*/quorum-[0-9TZ.-]*-before-[0-9a-z_]*\.backup\.gz' 2>/dev/null | LC_ALL=C sort | head -n 1
+}
+
+# The new package stays, and `before` goes, so that neither a reboot nor the next deploy starts the old one.
+leave_stopped() {
+  rm -rf $state/before
+  cat <<END
+
+The site is stopped: its migrations have begun, and the old version can’t use the new schema.
+Fix the cause, and deploy again. Or go back with the backup, as “Going back” in docs/upgrading.md says:
+  The old package: $folder/packages/$old.tgz
+  The backup: $1
+END
+}
+
 upgrade() {
+  handover=$1
   started=$(date +%s.%6N)
   remember_old_package
 
-  echo 'Installing the package, and reloading the site while it serves'
+  echo "Installing the package while the site serves. A $handover follows"
   if ! install_package "$build"; then
     printf '\nnpm couldn’t install the package, for the reason above. If the disk is full, make room.\n'
-  elif serve "$build"; then
+  elif serve "$build" "$handover"; then
     mark_as_serving "$build"
     return
   else
     printf '\nThe new version doesn’t answer. The site’s log ends with:\n'
     journalctl --quiet --unit=quorum --since="@$started" --output=cat | tail -n 20
+    # Otherwise systemd would start it again, and it might migrate after all.
+    if [ "$handover" = restart ]; then systemctl stop quorum; fi
   fi
 
-  put_old_package_back
+  backup=$(find_backup_before_migrations)
+  if [ "$handover" = restart ] && [ -n "$backup" ]; then leave_stopped "$backup"
+  else put_old_package_back
+  fi
 }
 
 case $1 in
   install) install_package "$build" && keep_only "$build" ;;
-  upgrade) upgrade ;;
+  upgrade) upgrade "$4" ;;
 esac

@@ -2,8 +2,9 @@ import { execFileSync } from 'node:child_process'
 import { copyFileSync, globSync, readdirSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { beforeEach, expect, it } from 'vitest'
-import { readSourceCommit } from '#lib/cli/package/source-commit'
+import { git, readSourceCommit } from '#lib/cli/package/source-commit'
 import { parseAddress } from '#lib/cli/ssh/address'
+import { previousRelease } from '#lib/db/migrate/previous-release'
 import { callFor, commandLineOf } from '../../../lib/cli/bootstrap/command-line.mjs'
 import {
   build,
@@ -52,9 +53,30 @@ it('remembers the server, and never sends data or the flags of setup to a site t
   const upgraded = await deploy(['--backup', 'old.gz', '--smtp', 'x'], serverWith('0.8.0', {}))
 
   expect(upgraded).toMatchObject(success(/keeps its settings and data.*replaces version 0.8.0 on you@192.0.2.1:2222/s))
-  expect(read('arguments')).toBe(`upgrade\n/srv/quorum\n${build}\n0123456789abcdef\n`)
+  expect(read('arguments')).toBe(`upgrade\n/srv/quorum\n${build}\n0123456789abcdef\nrestart\n`)
   expect(read('uploaded')).toBe('install.sh\npackage.tgz\nquorum.sh\nreplace-package.sh\n')
   expect(read('calls')).toContain('-o User=you -o Port=2222')
+})
+
+it('lets the previous release serve during an upgrade, and stops an older one first', async () => {
+  const previous = await deploy(first, serverWith(previousRelease.number, {}))
+  expect(previous.output).not.toContain('stops')
+  expect(read('arguments')).toMatch(/\nreload\n$/)
+
+  expect(await deploy([...first, '--dry-run'], serverWith('0.9.0', {}))).toMatchObject(
+    success(/skips a release, so the site stops/),
+  )
+})
+
+it('stops a commit from before the previous release, though it has that release’s number', async ({ skip }) => {
+  const commit = git('rev-parse', '--verify', `${previousRelease.commit}^`)
+  skip(!commit, 'needs the history of git')
+
+  await deploy(first, serverWith(previousRelease.number, { commit }))
+  expect(read('arguments')).toMatch(/\nrestart\n$/)
+
+  await deploy(first, serverWith(previousRelease.number, { commit: previousRelease.commit }))
+  expect(read('arguments')).toMatch(/\nreload\n$/)
 })
 
 it.each([
