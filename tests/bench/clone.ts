@@ -4,6 +4,7 @@ import { chmod, mkdtemp, rename, rm } from 'node:fs/promises'
 import { homedir, tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 import { root } from '#lib/cli/command/data-folder'
+import { previousRelease } from '#lib/db/migrate/previous-release'
 import type { Bench } from '#tests/bench/bench'
 
 const remove = (folder: string) => rm(folder, { recursive: true, force: true })
@@ -13,29 +14,14 @@ export function freshClone({ stops }: Bench): Promise<string> {
   return stops.open(copyFiles, remove, 60_000)
 }
 
-const lastRelease = { name: '0.14.0', commit: 'f259acd7' }
-const earlierReleases = [
-  { name: '0.13.0', commit: '1ed58fd9' },
-  { name: '0.12.0', commit: '5cacc66c' },
-  { name: '0.11.0', commit: '5a670c08' },
-  { name: '0.10.0', commit: 'c78c82b9' },
-  { name: '0.9.0', commit: '08ce4232' },
-  { name: '0.8.0', commit: 'd17cbbeb' },
-  { name: '0.7.0', commit: '46238fd5' },
-  { name: '0.6.0', commit: '81cf6d93' },
-  { name: '0.5.0', commit: '9ff136bd' },
-  { name: '0.4.0', commit: '87e85e0c' },
-]
-
-/** The release that figures are compared with: the last one, unless BENCH_RELEASE names another. */
-export const release = earlierReleases.find(({ name }) => name === process.env.BENCH_RELEASE) ?? lastRelease
+/** The release that figures are compared with. */
+export const release = { name: previousRelease.number, commit: previousRelease.commit }
 
 /**
- * A folder with that release, in the user's cache: its first start installs and builds it, and later runs reuse that. Null if
+ * A folder with a release, in the user's cache: its first start installs and builds it, and later runs reuse that. Null if
  * the repository lacks the commit, as a shallow clone does.
  */
-export async function releaseClone(): Promise<string | null> {
-  const { commit } = release
+export async function releaseClone(commit: string = release.commit): Promise<string | null> {
   const folder = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'quorum', commit)
   if (existsSync(folder)) return folder
   if (spawnSync('git', ['cat-file', '-e', commit], { cwd: root }).status !== 0) return null

@@ -42,9 +42,6 @@ export const goals = {
   boardScripts: { kind: 'size', atMost: 75 },
   /** In MB, after the rush of invited people. */
   peakMemory: { kind: 'size', atMost: 600 },
-  /** Beside a release without settings for malloc: 0.13.0 or earlier. */
-  memoryAfterUse: { kind: 'size', isRatio: true, atMost: 0.85 },
-  memoryAfterRest: { kind: 'size', isRatio: true, atMost: 0.9 },
-  /** Beside a later one. Garbage collection alone moves a reading by about 5%. */
+  /** Garbage collection alone moves a reading by about 5%. */
   memoryBesideRelease: { kind: 'size', isRatio: true, atMost: 1.1 },
 } as const satisfies Record<string, Goal>

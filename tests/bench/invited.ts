@@ -5,7 +5,6 @@ import { invitationTokenScopeOf } from '#domains/events/invitations/mail'
 import { makeToken } from '#lib/auth/token'
 import { paths } from '#lib/paths'
 import { type Answer, cookieHeader, exchange, textOf } from '#tests/bench/client'
-import { release } from '#tests/bench/clone'
 import { addMeetingsAhead, withDatabase } from '#tests/bench/community'
 import { insistOnSeats, untilMailed } from '#tests/bench/confirms'
 import { type Figures, percentile } from '#tests/bench/numbers'
@@ -19,14 +18,11 @@ const formType = { 'content-type': 'application/x-www-form-urlencoded' }
 export async function timeInvited(site: Site, people: number, atOnce: number): Promise<Figures> {
   // Signs the links as the site does.
   setTestEnv({ secret: site.identity.secret })
-  const { eventId, guests } = await withDatabase(site.databaseUrl, (client) => invite(client, site, people))
+  const { eventId, guests } = await withDatabase(site.databaseUrl, (client) => invite(client, people))
   const agent = new Agent({ keepAlive: true, maxSockets: atOnce })
-  const left = guests.entries()
+  const left = guests.values()
   const client = async () => {
-    for (const [index, guest] of left) {
-      await takeSeat(agent, site, guest)
-      await renewStatisticsOfRelease(site, index)
-    }
+    for (const guest of left) await takeSeat(agent, site, guest)
   }
   const began = performance.now()
   await Promise.all(Array.from({ length: atOnce }, client)).finally(() => agent.destroy())
@@ -41,7 +37,7 @@ export const arrivalsPerSecond = 5
 export async function timeArrivals(site: Site, seconds: number): Promise<Figures> {
   setTestEnv({ secret: site.identity.secret })
   const people = seconds * arrivalsPerSecond
-  const { eventId, guests } = await withDatabase(site.databaseUrl, (client) => invite(client, site, people))
+  const { eventId, guests } = await withDatabase(site.databaseUrl, (client) => invite(client, people))
   const delays: number[] = []
   const arrive = async (guest: Guest, index: number) => {
     await wait((index * 1_000) / arrivalsPerSecond)
@@ -60,7 +56,6 @@ export async function timeArrivals(site: Site, seconds: number): Promise<Figures
         const files = String(textOf(page)).matchAll(/(?:src|href)="(\/(?:covers|pictures|_next\/static)\/[^"]+)"/g)
         await Promise.all([...files].map(([, path = '']) => load(path)))
       })
-      await renewStatisticsOfRelease(site, index)
     } finally {
       agent.destroy()
     }
@@ -68,14 +63,6 @@ export async function timeArrivals(site: Site, seconds: number): Promise<Figures
   await Promise.all(guests.map(arrive))
   await checkSeatsAndMail(site, eventId, people)
   return { p95: percentile(delays, 0.95) }
-}
-
-/** 0.7.0 runs out of connections if seats fill before PostgreSQL renews its statistics. Our site gets no such help. */
-async function renewStatisticsOfRelease(site: Site, guestIndex: number): Promise<void> {
-  const isDue = guestIndex % 50 === 0
-  if (!isDue || !site.isRelease || release.name !== '0.7.0') return
-
-  await withDatabase(site.databaseUrl, (client) => client.query('ANALYZE "Person", "Rsvp"'))
 }
 
 function checkSeatsAndMail(site: Site, eventId: string, people: number): Promise<void> {
@@ -88,7 +75,7 @@ function checkSeatsAndMail(site: Site, eventId: string, people: number): Promise
 
 type Guest = { email: string; token: string }
 
-async function invite(client: Client, site: Site, people: number): Promise<{ eventId: string; guests: Guest[] }> {
+async function invite(client: Client, people: number): Promise<{ eventId: string; guests: Guest[] }> {
   const [id = ''] = await addMeetingsAhead(client, 1)
   const { rows } = await client.query<{ id: string; email: string }>(
     `INSERT INTO "Subscription" ("id", "email", "name", "source", "askedAt", "confirmedAt")
@@ -97,15 +84,11 @@ async function invite(client: Client, site: Site, people: number): Promise<{ eve
        RETURNING "id", "email"`,
     [people],
   )
-  return { eventId: id, guests: rows.map((row) => ({ email: row.email, token: tokenOf(id, row, site) })) }
+  return { eventId: id, guests: rows.map((row) => ({ email: row.email, token: tokenOf(id, row) })) }
 }
 
-/** Releases up to 0.5.0 refuse a link that is signed to give its seat. */
-function tokenOf(eventId: string, { id, email }: { id: string; email: string }, site: Site): string {
-  const scope = {
-    ...invitationTokenScopeOf(eventId, email),
-    givesSeat: !site.isRelease || release.name.localeCompare('0.6.0', 'en', { numeric: true }) >= 0,
-  }
+function tokenOf(eventId: string, { id, email }: { id: string; email: string }): string {
+  const scope = { ...invitationTokenScopeOf(eventId, email), givesSeat: true }
   return `${eventId}.${makeToken(id, new Date(Date.now() + 3_600_000), scope)}`
 }
 

@@ -32,15 +32,13 @@ export async function measureMemory(bench: Bench): Promise<Findings> {
   }
 
   const found = [mediansOf(await Promise.all(ours)), mediansOf(await Promise.all(theirs))] as const
-  const isBeforeMallocSettings = Number(release.name.split('.')[1]) <= 13
-  const memoryGoal = (goal: Goal) => (isBeforeMallocSettings ? goal : goals.memoryBesideRelease)
   const line = (what: string, figure: string, unit: string, goal?: Goal) =>
     row(`${what}; ${release.name}`, pairOf(figure, ...found), unit, goal)
   return {
     rows: [
       line('memory of a new site', 'atStart', 'MB'),
-      line('memory after use', 'afterUse', 'MB', memoryGoal(goals.memoryAfterUse)),
-      line(`memory ${restSeconds} s later`, 'afterRest', 'MB', memoryGoal(goals.memoryAfterRest)),
+      line('memory after use', 'afterUse', 'MB', goals.memoryBesideRelease),
+      line(`memory ${restSeconds} s later`, 'afterRest', 'MB', goals.memoryBesideRelease),
       line('CPU of a page, on first visits', 'firstPage', 'ms', goals.pageCpu),
       line('CPU of a voter’s page', 'page', 'ms', goals.pageCpu),
       line('click to every screen, p50', 'p50', 'ms', goals.besideRelease),
