@@ -177,41 +177,52 @@ test(
   40 * 60_000,
 )
 
-test(
-  `a second laptop upgrades a site of ${release.name}, with one password for ssh and one for sudo`,
-  async () => {
-    const server = await Debian.create()
-    const laptop = await Laptop.create(server)
-    const { tarball } = await pack((await releaseClone()) ?? '', server.root)
-    server.write('/srv/quorum/old.tgz', readFileSync(tarball))
-    server.write('/etc/sudoers.d/you', 'you ALL=(ALL:ALL) ALL\n')
-    await server.boot()
-    await expect.poll(() => trustCaddy(server), patiently).toBeUndefined()
+/** A server on which the package of this commit was set up by hand, and Olga is signed in. */
+async function aServerWith(commit: string): Promise<{ server: Debian; laptop: Laptop }> {
+  const server = await Debian.create()
+  const laptop = await Laptop.create(server)
+  const { tarball } = await pack((await releaseClone(commit)) ?? '', server.root)
+  server.write('/srv/quorum/old.tgz', readFileSync(tarball))
+  server.write('/etc/sudoers.d/you', 'you ALL=(ALL:ALL) ALL\n')
+  await server.boot()
+  await expect.poll(() => trustCaddy(server), patiently).toBeUndefined()
 
-    const flags =
-      '--domain meet.example.org --smtp 127.0.0.1:2525 --from hello@example.org --organizer olga@example.org --yes'
-    const setUp = await server.must(
-      `echo you:secret | chpasswd && npm install --prefix . ./*.tgz && sudo npx quorum setup ${flags}`,
-    )
-    await https(server, 'olga', '/api/sign-in/link', { token: tokenAfter('sign-in/link', setUp), name: 'Olga' })
+  const flags =
+    '--domain meet.example.org --smtp 127.0.0.1:2525 --from hello@example.org --organizer olga@example.org --yes'
+  const setUp = await server.must(
+    `echo you:secret | chpasswd && npm install --prefix . ./*.tgz && sudo npx quorum setup ${flags}`,
+  )
+  await https(server, 'olga', '/api/sign-in/link', { token: tokenAfter('sign-in/link', setUp), name: 'Olga' })
+
+  return { server, laptop }
+}
+
+test(
+  `a second laptop upgrades a site of ${release.name} while it serves, with one password for ssh and one for sudo`,
+  async () => {
+    const { server, laptop } = await aServerWith(release.commit)
     const settings = server.read('/etc/quorum.env')
 
-    // A site that was set up before 0.10.0 has no security updates, and doctor must say so.
+    // An upgrade doesn't turn security updates on, so doctor must say that they are off.
     await server.must('systemctl disable apt-daily-upgrade.timer')
 
     // Another deploy has the lock, until this one says that it waits.
     await server.must(
       'mkdir /var/lib/quorum-deploy && systemd-run --quiet --unit=other flock /var/lib/quorum-deploy/lock sleep infinity',
     )
-    const upgraded = await laptop.run('npm run deploy -- meetup', [
-      ['s password:', 'secret'],
-      ['[sudo] password', 'secret'],
-      ['Another deploy is running', () => void server.run('systemctl stop other')],
-    ])
+    let upgraded: Finished = { code: -1, output: '' }
+    const statuses = await statusesDuring(server, async () => {
+      upgraded = await laptop.run('npm run deploy -- meetup', [
+        ['s password:', 'secret'],
+        ['[sudo] password', 'secret'],
+        ['Another deploy is running', () => void server.run('systemctl stop other')],
+      ])
+    })
 
     expect(upgraded).toMatchObject(
-      success(new RegExp(`replaces version ${release.name} .*Waiting for it.* is running`, 's')),
+      success(new RegExp(`replaces version ${release.name} .*Waiting for it.*A reload follows.* is running`, 's')),
     )
+    expect(statuses).toEqual(['200'])
     expect(upgraded.output.match(/password\b/g)).toHaveLength(2)
     expect(upgraded.output).toMatch(/package.tgz +100%/)
     expect(server.read('/etc/quorum.env')).toBe(settings)
@@ -221,6 +232,66 @@ test(
     expect(existsSync(`${server.root}/var/lib/quorum-deploy/before`)).toBe(false)
     for (const command of ['sudo quorum doctor', 'sudo -u quorum npx quorum doctor'])
       expect((await server.run(command)).output).toMatch(/Fine +Health.*Problem +Security updates/s)
+  },
+  40 * 60_000,
+)
+
+/** 0.14.0. Any release before the previous one would do. */
+const olderCommit = 'f259acd7'
+
+test(
+  'a site of an older release is stopped for its upgrade, and never starts on the new schema',
+  async () => {
+    const { server, laptop } = await aServerWith(olderCommit)
+    const deploy = () => laptop.run('npm run deploy -- root@meet.example.org')
+    const installed = () => server.must('sudo quorum --version')
+    const events = () => https(server, 'visitor', '/api/events')
+    const [oldBuild] = await buildsOn(server)
+
+    // The new version refuses a setting before it migrates, so the old one comes back.
+    const settings = server.read('/etc/quorum.env')
+    server.write('/etc/quorum.env', `${settings}\nMAIL_URL=smtp://127.0.0.1:2525?pool=off\n`)
+    expect(await deploy()).toMatchObject(
+      failure(/skips a release.*true or false.*The old version is installed, and serves/s),
+    )
+    expect(await buildsOn(server)).toEqual(Array(3).fill(oldBuild))
+    server.write('/etc/quorum.env', settings)
+
+    // It fails after some migrations, so the site stays stopped.
+    const working = await laptop.git('rev-parse', 'HEAD')
+    mkdirSync(join(laptop.clone, 'prisma/migrations/99990101000000_broken'))
+    await laptop.commitLine('prisma/migrations/99990101000000_broken/migration.sql', 'SELECT broken_on_purpose;')
+    const failed = await deploy()
+    expect(failed).toMatchObject(failure(/broken_on_purpose.*The site is stopped/s))
+    expect((await server.run('systemctl is-active quorum')).output).toMatch(/^(inactive|failed)\n$/)
+    expect(await installed()).not.toContain('Quorum 0.14.0')
+
+    // The manual's way back works with the files that the deploy named.
+    const [oldPackage, backup] = ['The old package', 'The backup'].map(
+      (label) => new RegExp(`${label}: (\\S+)`).exec(failed.output)?.[1],
+    )
+    const installOld = `npm install --prefix . ${oldPackage}`
+    await server.must(
+      `mv /var/lib/quorum/postgres /var/lib/quorum/postgres.new && ${installOld} && sudo quorum restore ${backup} && systemctl start quorum`,
+    )
+    await expect.poll(events, patiently).toBeTruthy()
+    expect(await installed()).toContain('Quorum 0.14.0')
+
+    // A reload by hand is refused, and the old site keeps serving.
+    const newPackage = (await server.must(`ls packages/*.tgz | grep -v ${oldBuild}`)).trim()
+    const statuses = await statusesDuring(server, async () => {
+      expect((await server.run(`npm install --prefix . ./${newPackage} && systemctl reload quorum`)).code).toBe(1)
+    })
+    expect(statuses).toEqual(['200'])
+    expect(await server.must('journalctl -u quorum -n 20 -o cat')).toMatch(/older than .*systemctl restart quorum/s)
+    await server.must(installOld)
+
+    // A deploy that works stops the old site by itself.
+    await laptop.git('checkout', working)
+    expect(await deploy()).toMatchObject(success(/replaces version 0.14.0 .*skips a release.* is running/s))
+    const link = await server.must('sudo quorum organizer olga@example.org')
+    await https(server, 'olga', '/api/sign-in/link', { token: tokenAfter('sign-in/link', link) })
+    expect(await https(server, 'olga', '/api/own-data')).toContain('"Olga"')
   },
   40 * 60_000,
 )
