@@ -157,7 +157,16 @@ export function normalizeHost(text) {
 /** @type {Rule} */
 function checkMailServer(text) {
   if (!/^smtps?:\/\/./i.test(text)) return 'must be an SMTP address, such as smtps://user:password@mail.example.org'
-  return checkUrlCredentials(text) ?? (new URL(text).hostname === '' ? 'must name the mail server' : null)
+
+  const wrongCredentials = checkUrlCredentials(text)
+  if (wrongCredentials) return wrongCredentials
+
+  const { hostname, searchParams } = new URL(text)
+  if (hostname === '') return 'must name the mail server'
+
+  // nodemailer takes these words for true. Reading them as false could turn off the encryption of a working address.
+  const unclear = [...searchParams].find(([, value]) => value !== 'false' && /^(?:no|off|false)$/i.test(value))
+  return unclear ? `must have true or false for ${unclear[0]}, instead of ${unclear[1]}` : null
 }
 
 /** @type {Rule} */

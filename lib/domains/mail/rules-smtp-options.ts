@@ -40,8 +40,7 @@ function parameterValueOf(texts: string[]): unknown {
   if (texts.length > 1) return texts
   if (!Number.isNaN(Number(text))) return Number(text)
 
-  // `no` and `off` mean true, as in earlier releases. Otherwise an upgrade could turn off a URL's encryption.
-  return /^(?:true|false|no|off)$/i.test(text) ? text !== 'false' : text
+  return /^(?:true|false)$/i.test(text) ? text !== 'false' : text
 }
 
 /** The parameters whose names start with `prefix` and have no further dot, as options. */

@@ -162,6 +162,15 @@ it.each([
   expect(problems({ ...production, MAIL_URL })).toEqual([expect.stringContaining('percent-encode the password')])
 })
 
+it.each(['requireTLS=no', 'pool=true&tls.rejectUnauthorized=OFF', 'requireTLS=False'])(
+  'refuses ?%s for a mail server, rather than guess about its encryption',
+  (query) => {
+    const MAIL_URL = `smtp://mail.example.org?${query}`
+    expect(problems({ ...production, MAIL_URL })).toEqual([expect.stringMatching(/^MAIL_URL .*true or false/)])
+    expect(problems({ ...production, MAIL_URL: MAIL_URL.replace(/\w+$/, 'false') })).toEqual([])
+  },
+)
+
 it('accepts the same passwords percent-encoded, also for a database', () => {
   const MAIL_URL = 'smtps://me@example.org:pa%2Fss%23%3F%25@mail.example.org:465'
   const DATABASE_URL = 'postgresql://me:pa%2Fss@127.0.0.1/club'
