@@ -1,4 +1,4 @@
-import { dataFolder, isNewDataFolder } from '#lib/cli/command/data-folder'
+import { dataFolder } from '#lib/cli/command/data-folder'
 import { runCommand } from '#lib/cli/command/steps'
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { enableBuildCompileCache } from '#lib/cli/serve/builds'
@@ -39,9 +39,8 @@ await runCommand(async (lifecycle) => {
   if (!after && isUpgrade(given.port, build)) await lifecycle.open(renewProgramsForUpgrade)
   if (upgrades) return upgradeRunningSite(lifecycle, given, site, build)
   enableBuildCompileCache(currentVersionFolder(build))
-  const isNew = isNewDataFolder(dataFolder(given.mode))
   const opened = await connectAndMigrateDatabase(lifecycle, { translates: true })
-  const env = await lifecycle.open(() => adoptInstallationId(opened, isNew))
+  const env = await lifecycle.open(() => adoptInstallationId(opened))
   await lifecycle.open(() => ensureInitialData(env))
   await serve(lifecycle, env, { build, after })
 })

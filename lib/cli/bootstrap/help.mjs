@@ -146,12 +146,7 @@ export function helpFor(command, args, { call, commands }) {
   if (operand === undefined || known.takes) return null
 
   const hint = call === 'npm run' ? ' With npm run, put -- before options.' : ''
-  const problem = `${scriptNameOf(command)} takes no argument such as ${JSON.stringify(operand)}.${hint}`
-  if (!operatorCommands.includes(command)) throw new SettingsError(problem)
-
-  // Releases up to 0.5.0 ignored it, so a unit or a script may have it.
-  console.warn(`Warning: ${problem}`)
-  return null
+  throw new SettingsError(`${scriptNameOf(command)} takes no argument such as ${JSON.stringify(operand)}.${hint}`)
 }
 
 /**

@@ -20,13 +20,11 @@ export function isSupportedNode() {
 
 /** Returns the path of a suitable Node, and installs one if needed. Exits with a message if that fails. */
 export async function ensureNode() {
-  // Quorum 0.1.0 installed Node inside node_modules. That binary can't be used, because `npm ci` deletes it.
-  const survivesInstall = !/[\\/]node_modules[\\/]node-/.test(process.execPath)
-  if (isSupportedNode() && survivesInstall) return process.execPath
+  if (isSupportedNode()) return process.execPath
   try {
     return await ensureProgram('nodejs')
   } catch (error) {
-    if (survivesInstall && isNodeAtLeast(oldestFallback)) {
+    if (isNodeAtLeast(oldestFallback)) {
       printProgress(`using this machine's Node ${process.versions.node}`)
       if (!readsWindows1252())
         printProgress('with this Node, imports of Windows-1252 files lose characters such as ’ and €')
@@ -40,19 +38,18 @@ export async function ensureNode() {
 }
 
 /**
- * Creates two symlinks to the chosen Node: one in node_modules/.bin (first in PATH) for scripts that start with `env
- * node`, and one where a running site of release 0.1.0 looks for Node when it starts its next version.
+ * Links the chosen Node into node_modules/.bin, which is first in PATH, for scripts that start with `env node`.
  * @type {(root: string, node: string) => void}
  */
 export function linkNode(root, node) {
   if (process.platform === 'win32') return
-  const modules = join(root, 'node_modules')
-  for (const folder of [join(modules, '.bin'), join(modules, `node-${process.platform}-${process.arch}`, 'bin')]) {
-    const link = join(folder, 'node')
-    if (existsSync(link) && realpathSync(link) === realpathSync(node)) continue
-    const draft = `${link}.${process.pid}`
-    mkdirSync(folder, { recursive: true })
-    symlinkSync(node, draft)
-    renameSync(draft, link)
-  }
+
+  const folder = join(root, 'node_modules', '.bin')
+  const link = join(folder, 'node')
+  if (existsSync(link) && realpathSync(link) === realpathSync(node)) return
+
+  const draft = `${link}.${process.pid}`
+  mkdirSync(folder, { recursive: true })
+  symlinkSync(node, draft)
+  renameSync(draft, link)
 }

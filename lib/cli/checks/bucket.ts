@@ -74,10 +74,9 @@ export async function checkBucket(backups: string, settings: BucketSettings, env
 export async function describeOtherFolders(backups: string, env: Env): Promise<string[]> {
   if (!env.backupBucket) return []
 
-  const { copied, ownFolder, restoredBackupMadeAt = 0 } = await readCopyState(backups, env.backupBucket)
+  const { ownFolder, restoredBackupMadeAt = 0 } = await readCopyState(backups, env.backupBucket)
   const lastCopies = await findNewestCopies(new Bucket(env.backupBucket), env).catch(() => [])
-  // 0.10.0 didn't save its folder here.
-  const own = lastCopies.find(({ folder, name }) => (ownFolder ? folder === ownFolder : copied.includes(name)))
+  const own = lastCopies.find(({ folder }) => folder === ownFolder)
 
   return lastCopies
     .filter((copy) => copy !== own)

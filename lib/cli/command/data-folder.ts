@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { accessSync, existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { accessSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { backupFolderOf } from '#lib/db/backup/process-backup-saver'
 import { type CommandOptions, callFor, commandLineOf } from '../bootstrap/command-line.mjs'
@@ -51,10 +51,6 @@ export function backupFolder(mode: 'local' | 'production'): string {
 
 /** Whether the data folder survives a restart. In a container, it does only if entrypoint.sh found a volume. */
 export const isDataPersistent: boolean = !inContainer || Boolean(process.env.QUORUM_VOLUME)
-
-export function isNewDataFolder(folder: string): boolean {
-  return !existsSync(join(folder, 'id'))
-}
 
 /** The data folder's id (part of cookie names) and the default secret key of the site. Both are generated once. */
 export function dataFolderIdentityOf(folder: string): { instance: string; secret: string } {

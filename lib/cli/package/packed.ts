@@ -8,7 +8,7 @@ export type PackageMetadata = {
   build: string
   /** The target of each symlink in the build, by its path. npm does not pack symlinks. */
   links: Record<string, string>
-  /** The commit that it was made from, and whether there were uncommitted changes. Packages up to 0.8.0 have neither. */
+  /** The commit that it was made from, and whether there were uncommitted changes. Missing in the installed package of an old site. */
   commit?: string | null
   hasChanges?: boolean
   /** The address of the repository, for `--version`. */

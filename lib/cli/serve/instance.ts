@@ -1,17 +1,14 @@
 import { type Env, setEnv } from '#lib/env'
 
-/** How long a new server waits for an existing one to store the installation id, if both start at the same time. */
-const INSTANCE_WAIT_MS = 15_000
-
 /**
  * Outside local mode, replaces this server's id with the one in the database. Cookie names contain the id, so all
  * servers of a site need the same one to share sessions.
  */
-export async function adoptInstallationId(env: Env, isNewFolder: boolean): Promise<Env> {
+export async function adoptInstallationId(env: Env): Promise<Env> {
   if (env.mode === 'local') return env
   // The import is dynamic, because on a fresh clone the Prisma client does not exist when this file is loaded.
   const { getOrCreateInstallationId } = await import('#lib/db/installation-id-for-cookies')
-  const shared = { ...env, instance: await getOrCreateInstallationId(env.instance, isNewFolder ? INSTANCE_WAIT_MS : 0) }
+  const shared = { ...env, instance: await getOrCreateInstallationId(env.instance) }
   setEnv(shared)
   return shared
 }

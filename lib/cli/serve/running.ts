@@ -53,7 +53,7 @@ function saveSiteInfoForCli({ signature, build }: RunningSite, port: number): vo
 
 /**
  * Whether this site has run before, with older code. In local mode, each edit makes a new build, so only a new version
- * counts there. Releases up to 0.5.0 recorded neither.
+ * counts there. A record without either is of older code too.
  */
 export function isUpgrade(port: number, build: string): boolean {
   const last = readSiteInfo(port)

@@ -173,11 +173,7 @@ ask_for_missing_certificate() {
   echo "Caddy has no certificate for $domain, so it asks again"
   systemctl reload-or-restart caddy || true
   deadline=$(($(date +%s) + 45))
-  until has_certificate "$domain" || [ "$(date +%s)" -gt $deadline ]; do
-    sleep 1
-    # It sometimes dies on a reload, and only sites that were set up since 0.10.0 restart it.
-    systemctl start caddy || break
-  done
+  until has_certificate "$domain" || [ "$(date +%s)" -gt $deadline ]; do sleep 1; done
 }
 
 # Messages cite docs/operating.md and other pages.

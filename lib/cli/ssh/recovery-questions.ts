@@ -24,7 +24,7 @@ export async function askForLostServersBucket(known: Settings, flags: Flags): Pr
   return {}
 }
 
-/** A live site's settings from before 0.10.0 look like a new site's. Scripts start new sites with such files, so --yes only warns. */
+/** Settings that were saved before 0.10.0 look like a new site's. Scripts start new sites with such files, so --yes only warns. */
 export async function askWhetherOnlineBefore({ NEXTAUTH_SECRET }: Settings, flags: Flags): Promise<boolean> {
   if (!NEXTAUTH_SECRET) return false
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { cloneCommands, helpFor, operatorCommands } from '../../../lib/cli/bootstrap/help.mjs'
 
 const here = { call: 'npx quorum', commands: operatorCommands }
@@ -66,12 +66,8 @@ it.each([
   expect(helpFor(command, args, inClone)).toBeNull()
 })
 
-it.each([[['-p', '3000']], [['production']]])('starts a site with %j, as 0.5.0 did, and warns', (args) => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
-  onTestFinished(() => warn.mockRestore())
-
-  expect(helpFor('start', args, here)).toBeNull()
-  expect(warn.mock.calls).toEqual([[`Warning: start takes no argument such as "${args[0]}".`]])
+it.each([[['-p', '3000']], [['production']]])('starts no site with %j, which would have no effect', (args) => {
+  expect(() => helpFor('start', args, here)).toThrow(`start takes no argument such as "${args[0]}".`)
 })
 
 it('describes a command for contributors by the name of its script', () => {
