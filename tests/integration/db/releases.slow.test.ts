@@ -24,6 +24,7 @@ import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import { notesRequestMails, sendRequestedNotes } from '#domains/notes/emails/email-requests'
 import { getNotes, getNotesForEditor } from '#domains/notes/queries'
 import { getAccessTokens } from '#domains/people/account/access-tokens'
+import { getOffer } from '#domains/people/offers/queries'
 import { deletePersonAsOrganizer } from '#domains/privacy/commands'
 import { getBrokenLinks, getResourcePage, getWikiLinkPath } from '#domains/resources/mentions/queries'
 import { getLibrary } from '#domains/resources/queries-library'
@@ -76,6 +77,7 @@ const publicReleases = [
   '0.12.0',
   '0.13.0',
   '0.14.0',
+  '0.15.0',
 ]
 
 it.each(publicReleases)('opens a backup of %s with all rows, as a public site', async (release) => {
@@ -894,4 +896,57 @@ it('keeps the old words of a takeaway that was rewritten in 0.14.0', async () =>
     hiddenWords: ['Descale with vinegar'],
     missing: [{ line: { text: 'Citric acid works better' } }],
   })
+})
+
+describe.each([
+  ['backup', () => open('0.15.0')],
+  ['export', () => importExport('0.15.0')],
+])('the %s of 0.15.0', (_, load) => {
+  it('keeps its records, a subscriber’s role, who was invited, and when an invitation is due', async () => {
+    const { organizer } = await load()
+
+    await expectRecordsOf('0.15.0', 27, organizer)
+    expect(await db().eventRole.findMany({ where: { person: { name: 'Una' } } })).toMatchObject([
+      { role: 'note-taker', accepted: true },
+    ])
+    expect(await countAnnouncementRecipients(db(), (await eventCalled('Planned ahead')).id)).toBe(0)
+    expect(await eventCalled('Invitation to come')).toMatchObject({ inviteDays: 10 })
+  })
+})
+
+it('keeps that subscribers were added to published notes in 0.15.0', async () => {
+  await open('0.15.0')
+  const { id } = await eventCalled('Late readers')
+
+  expect(await db().notesRequest.count({ where: { eventId: id, byOrganizer: true } })).toBe(37)
+  expect(await db().auditEntry.count({ where: { act: 'notes-sent-to-subscribers', subjectId: id } })).toBe(1)
+})
+
+it('keeps a message of 0.15.0 scheduled', async () => {
+  await open('0.15.0')
+
+  expect(
+    await db().$queryRaw`SELECT run_at FROM graphile_worker.jobs WHERE task_identifier = 'send-message'`,
+  ).toContainEqual({ run_at: new Date('2099-01-14T12:00Z') })
+})
+
+it('knows a file that 0.15.0 imported, also after its event was renamed', async () => {
+  const { organizer } = await open('0.15.0')
+  await db().event.updateMany({ where: { title: 'Teapot night' }, data: { title: 'Another name' } })
+  const file = { name: '2019-03-05.md', bytes: Buffer.from('# Teapot night\n\n## Clay pots\n\n- They keep the heat\n') }
+
+  const { counts } = valued(await importFile(organizer, file, { timeZone: 'UTC', mode: 'online' }))
+
+  expect(counts).toMatchObject({ new: 0, known: 1 })
+})
+
+it('keeps an offer to help of 0.15.0, and sends its queued answer', async () => {
+  const { organizer } = await open('0.15.0')
+  const { id } = await db().offer.findFirstOrThrow({ where: { name: 'Vic' } })
+  const answer = 'Please come ten minutes early.'
+
+  await deliver()
+
+  expect(valued(await getOffer(organizer, id))).toMatchObject({ emails: [{ text: answer }] })
+  expect(await mailbox('vic@example.org')).toMatchObject([{ text: expect.stringContaining(answer) }])
 })
