@@ -190,8 +190,6 @@ export type ReaderContext = {
   root: string
   inVault: boolean
   decided: FileDecision
-  /** Reads the file as release 0.4.0 did, to find the keys under which that release imported it. */
-  useLegacyRules?: boolean
   now: Date
   /** Whether 02-03-2024 has the day first; null if unknown. */
   dayFirst: boolean | null

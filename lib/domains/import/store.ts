@@ -13,19 +13,16 @@ export async function beginImport(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('import', 0)), set_config('quorum.importing', 'on', true)`
 }
 
-export async function findImportedKeys(tx: Tx, keys: readonly string[], onlyLegacy = false): Promise<Set<string>> {
+export async function findImportedKeys(tx: Tx, keys: readonly string[]): Promise<Set<string>> {
   const known = new Set<string>()
   for (const batch of batchesOf(keys)) {
     const byHash = new Map(batch.map((key) => [hashOf(key), key]))
     const rows = await tx.$queryRaw<{ key: string }[]>`
-      SELECT "key" FROM "ImportedItem" WHERE "key" = ANY(${[...byHash.keys()]}::text[]) AND NOT ("bySets" AND ${onlyLegacy})`
+      SELECT "key" FROM "ImportedItem" WHERE "key" = ANY(${[...byHash.keys()]}::text[])`
     for (const { key } of rows) known.add(byHash.get(key) ?? '')
   }
   return known
 }
-
-export const hasLegacyImports = async (tx: Tx): Promise<boolean> =>
-  (await tx.importedItem.findFirst({ where: { bySets: false } })) !== null
 
 /** Records that these keys were imported. Keys that are already recorded are ignored. */
 export async function recordImportedKeys(tx: Tx, keys: readonly string[]): Promise<void> {

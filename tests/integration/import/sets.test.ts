@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { importFile } from '#domains/import/run/commands'
 import type { ImportOptions } from '#domains/import/schema'
-import { recordImportedKeys } from '#domains/import/store'
 import { getFrequentTopics } from '#domains/notes/topics/queries-similar-topics'
 import { decideSuggestionFolder, getSuggestions } from '#domains/resources/suggestions/suggestions'
 import { db } from '#lib/db/client'
@@ -39,26 +38,13 @@ describe('importing again', () => {
     const events = await db().event.findMany({ orderBy: { date: 'asc' } })
     expect(events.map(({ date }) => date)).toEqual(['2014-03-04', '2014-04-01'])
   })
-
-  it('knows the keys that release 0.4.0 gave these files', async () => {
-    await recordImportedKeys(db(), [
-      'entry:article:leaves 1:2023-01-01:',
-      'event:2019-03-05:ab:18:30',
-      'event:2020-06-20:summer meetup 2024:',
-    ])
-    await db().importedItem.updateMany({ data: { bySets: false } })
-    const { items } = await run({
-      ...posts,
-      'a/a.md': '# Dienstag, 5. März 2019 ab 18:30 Uhr\n\nText.',
-      'a/b.md': '# Summer meetup 2024 (June 20)\n\nText.',
-    })
-    expect(items.filter(({ outcome }) => outcome === 'new').map(({ title }) => title)).toEqual(['Leaves 2', 'Leaves 3'])
-  })
 })
 
-it('needs no time zone for files that release 0.4.0 took without one', async () => {
-  const { added, problems } = await run(posts, {})
-  expect([added.event, problems.at(-1)?.message]).toEqual([3, 'We took times without a zone for UTC.'])
+it('asks for the time zone of times in front matter, and imports nothing without it', async () => {
+  expect(await importFile(null, uploadOf(posts), {})).toMatchObject({
+    failure: { code: 'answer-needed', fields: { timeZone: [expect.stringContaining('Which time zone')] } },
+  })
+  expect(await db().event.count()).toBe(0)
 })
 
 it('calls no heading popular that only imported notes have', async () => {

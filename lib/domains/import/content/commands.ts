@@ -57,14 +57,14 @@ function mayBeAnotherEvent({ item, outcome }: Verdict): boolean {
 export async function importItems(
   tx: Tx,
   plan: Plan,
-  options: ImportOptions & { siteZone: string; legacyItems?: readonly Item[] },
+  options: ImportOptions & { siteZone: string },
   onProgress: OnProgress,
 ): Promise<Result<Comparison>> {
   const { dryRun, eventId = null } = options
   // Work on a copy, since the transaction may be retried and needs the unchanged plan.
   const verdicts = plan.verdicts.map((verdict) => ({ ...verdict, item: { ...verdict.item } }))
   const problems: Problem[] = []
-  const known = await findImportedUnderOtherKeys(tx, plan, options, options.legacyItems ?? [])
+  const known = await findImportedUnderOtherKeys(tx, plan, options)
   for (const verdict of verdicts)
     if (verdict.outcome === 'new' && known.has(verdict.item.key)) verdict.outcome = 'known'
   const eventTargets = await markAlreadyExistingItems(tx, verdicts, problems)

@@ -75,7 +75,6 @@ type ImportContext = {
   source: Source
   options: ImportOptions
   site: SiteContext
-  useLegacyRules: boolean
   /** The date order and the time zone, if the organizer chose them or the files show them. */
   dayFirst: boolean | null
   zone: string | undefined
@@ -88,7 +87,6 @@ export async function readFilesIntoItems(
   options: ImportOptions,
   site: SiteContext,
   onProgress: OnProgress,
-  useLegacyRules = false,
 ): Promise<Content> {
   const content = { ...emptyContent(), problems: [...source.problems] }
   const { texts, orders, zones } = await decodeTextFiles(source, content)
@@ -97,10 +95,10 @@ export async function readFilesIntoItems(
   const dayFirst = options.dates ? options.dates === 'day-first' : (onlyValueOf(orders) ?? null)
   const zone = options.timeZone ?? onlyValueOf(zones)
   const findLinkedFile = makeLinkedFileResolver(source.files.map(({ path }) => path))
-  const context = { source, options, site, useLegacyRules, dayFirst, zone, findLinkedFile, content }
+  const context = { source, options, site, dayFirst, zone, findLinkedFile, content }
 
-  const outlines = useLegacyRules ? [] : await outlinesOf(texts, context)
-  if (!useLegacyRules) Object.assign(content, await decideSets(outlines, options))
+  const outlines = await outlinesOf(texts, context)
+  Object.assign(content, await decideSets(outlines, options))
 
   await readAllFiles(texts, context, onProgress)
 
@@ -167,7 +165,7 @@ async function readOneFile({ file, text }: DecodedFile, context: ImportContext):
 }
 
 function readerContextOf(file: string, context: ImportContext): ReaderContext {
-  const { source, site, useLegacyRules, dayFirst, zone, findLinkedFile, content } = context
+  const { source, site, dayFirst, zone, findLinkedFile, content } = context
   const asked = new Set<Question['name']>()
 
   return {
@@ -178,7 +176,6 @@ function readerContextOf(file: string, context: ImportContext): ReaderContext {
     timeZone: zone ?? site.timeZone,
     inVault: isInVault(file, source),
     decided: content.decisions.get(file) ?? {},
-    useLegacyRules,
     find: (target) => (content.pictures.has(target) ? target : findLinkedFile(target, file)),
     warn(line, message) {
       const most = limits.problems

@@ -107,13 +107,13 @@ function plannedTextOf(field: PlannedText['field'], text: string, line: number, 
 }
 
 /** The name in the top heading, or else the title, which this takes out of the front matter. Empty if there is none. */
-function popCommunityName({ data, variableLines, reading }: Document, nameSection: Section | undefined): string {
+function popCommunityName({ data, variableLines }: Document, nameSection: Section | undefined): string {
   const title = popFrontMatterField(data, 'title')?.text ?? ''
   const written = nameSection?.title ?? title
 
   // A variable in or above the first heading probably was the name, as in `# {{ site.title }}`.
   const isVariable = written.includes('{{') || (nameSection && variableLines.some((line) => line <= nameSection.line))
-  return isVariable && !reading.useLegacyRules ? '' : written
+  return isVariable ? '' : written
 }
 
 /** Reads a section and those below it. `outer` is the part of the site that the section around it belongs to. */

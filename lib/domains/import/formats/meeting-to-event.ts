@@ -6,7 +6,7 @@ import { blocksIn, type Document, type Section } from '#domains/import/markdown/
 import { lineOf, nodesIn, textOf } from '#domains/import/markdown/syntax-tree-helpers'
 import { toSiteMarkdown } from '#domains/import/markdown/to-site-markdown'
 import { mapOutsideCode } from '#domains/import/markdown/to-standard-markdown'
-import type { FileDecision, FoundDate, Link, PlannedEvent, ReaderContext } from '#domains/import/planned-item-types'
+import type { FileDecision, FoundDate, Link, PlannedEvent } from '#domains/import/planned-item-types'
 import { labelKeyOf } from '#domains/import/sets/file-outline'
 import { withLabelsAndAttendance } from '#domains/import/sets/labels-and-attendance'
 import {
@@ -40,7 +40,6 @@ export function meetingTitleOf(
   text: string,
   date: string,
   found: FoundDate,
-  { useLegacyRules }: ReaderContext,
   community = '',
   { keepsWeekday = false } = {},
 ): Title {
@@ -58,8 +57,7 @@ export function meetingTitleOf(
   const numbered = ` #${number}${words ? `: ${words}` : ''}`
   if (number && (community || !words)) return { title: name + numbered, keyTitle: keyName + numbered }
   // Of a heading that is mostly a date and a time, only a word between the two is left, such as "ab".
-  const isLeftover =
-    !useLegacyRules && written && /^(?:\p{Ll}{1,4} ?){1,2}$/u.test(title) && text.length >= 3 * title.length
+  const isLeftover = written && /^(?:\p{Ll}{1,4} ?){1,2}$/u.test(title) && text.length >= 3 * title.length
   if (!isGenericTitle(title) && !isLeftover) return { title }
   const american = new Date(date).toLocaleDateString('en-US', {
     timeZone: 'UTC',
@@ -209,7 +207,7 @@ export function meetingOfSection(
   const blocks = all.slice(0, all.findLastIndex(({ type }) => type !== 'thematicBreak') + 1)
   const facts = findLabeledDateTimeAndPlace(section.blocks)
   const { text } = facts.date && findTimes(facts.date.text, date) ? facts.date : found
-  const titleOfText = (words: string) => meetingTitleOf(words, date, found.written, document.reading, community)
+  const titleOfText = (words: string) => meetingTitleOf(words, date, found.written, community)
   const event = plannedEventOf(document, {
     titled: community ? titleInReadme(section, titleOfText) : titleOfText(section.title),
     date,

@@ -55,8 +55,7 @@ function eventOf(first: RowFacts, others: readonly RowFacts[], document: Documen
   const { row, date, time, place } = first
   const rows = [first, ...others].map((facts) => facts.row)
   const line = lineOf(row.node)
-  const titleOfText = (text: string, options = {}) =>
-    meetingTitleOf(text, date, row.date.written, document.reading, community, options)
+  const titleOfText = (text: string, options = {}) => meetingTitleOf(text, date, row.date.written, community, options)
 
   const titleOf = (some: readonly DatedRow[]) => titleOfRows(some, (text) => titleOfText(text, { keepsWeekday: true }))
 

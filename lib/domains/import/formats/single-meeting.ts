@@ -45,7 +45,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const titleField = popFrontMatterField(data, 'title', 'name')?.text
   const titleLine = titleLineOf(document, day, inText, titleField)
   const ownTitle = titleField ?? titleLine?.text ?? titleOfFileName(reading.file, day)
-  const titled = meetingTitleOf(reading.decided.title?.text ?? ownTitle, date, found.written, reading)
+  const titled = meetingTitleOf(reading.decided.title?.text ?? ownTitle, date, found.written)
 
   const titleHeading = titleLine?.block.type === 'heading' ? titleLine.block : undefined
   const repeatedHeading = headingThatRepeats(titleField ?? titled.keyTitle ?? titled.title, document)

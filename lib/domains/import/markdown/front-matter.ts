@@ -15,9 +15,9 @@ const unfencedPattern = /^(?:\.\. )?title: .*(?:\n(?:\.\. )?[\w-]{1,30}:.*){2,30
 /** Splits YAML or Hugo's TOML front matter from a text. Empty lines replace it, so that line numbers stay correct. */
 export function splitFrontMatter(
   text: string,
-  reading: Pick<ReaderContext, 'warn' | 'useLegacyRules'>,
+  reading: Pick<ReaderContext, 'warn'>,
 ): { data: FrontMatter; body: string } {
-  const header = reading.useLegacyRules ? undefined : unfencedPattern.exec(text)?.[0]
+  const header = unfencedPattern.exec(text)?.[0]
   const [all = header, before = '', fence, inside = header?.replace(/^\.\. /gm, '') ?? ''] =
     new RegExp(frontMatterPattern).exec(text) ?? []
   const source = fence === '+++' ? tomlToYaml(inside) : inside
@@ -38,9 +38,7 @@ export function splitFrontMatter(
   for (const [name, value] of pairs) {
     const at = lines.findIndex((one) => one.startsWith(name))
     // Site generators print these values as HTML.
-    const values = stringValuesIn(value, 0).map((one) =>
-      reading.useLegacyRules ? one : decodeHTMLStrict(one).replaceAll('\u00A0', ' '),
-    )
+    const values = stringValuesIn(value, 0).map((one) => decodeHTMLStrict(one).replaceAll('\u00A0', ' '))
     if (values.length > 0)
       data.set(name.toLowerCase(), { name, values, text: values.join(', '), line: firstLine + Math.max(0, at) })
   }

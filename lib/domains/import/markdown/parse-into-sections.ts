@@ -75,7 +75,7 @@ export async function parseDocument(
   const shown = stripHiddenComments(text, reading, isHtml)
   const { data, body: belowFrontMatter } = splitFrontMatter(shown, reading)
   // Jekyll fills in variables only below front matter. In other notes, `{{ name }}` is what someone wrote.
-  const isTemplate = (belowFrontMatter !== shown || shown.includes('{%')) && !reading.inVault && !reading.useLegacyRules
+  const isTemplate = (belowFrontMatter !== shown || shown.includes('{%')) && !reading.inVault
   const { shown: written, lines: variableLines } = isTemplate
     ? removeTemplateVariables(belowFrontMatter, reading)
     : { shown: belowFrontMatter, lines: [] }

@@ -43,7 +43,7 @@ export function toStandardMarkdown(text: string, reading: ReaderContext): string
     .replace(/^\{% ?highlight (\w+) [^%\n]*%\}$/gm, '```$1')
     .replace(/^\{% ?endhighlight ?%\}$/gm, '```')
   const markdown = mapOutsideCode(fenced, (part, first) =>
-    withoutTemplateTags(reading.useLegacyRules ? part : fromOlderMarkdown(part), first, reading)
+    withoutTemplateTags(fromOlderMarkdown(part), first, reading)
       .replace(/\{: ?[.#:\w][^{}\n]{0,100}\}|^\[\[?_?TOC_?\]\]?$/gim, '')
       .replace(/\] \((?=https?:)/g, '](')
       // Percent-encode an opening parenthesis in a link's URL if it has no closing one.

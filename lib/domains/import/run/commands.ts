@@ -6,7 +6,6 @@ import {
 } from '#domains/import/community/commands-members-only'
 import { isMembersOnlyExport } from '#domains/import/community/rules'
 import { importItems } from '#domains/import/content/commands'
-import { readFilesIntoItems } from '#domains/import/content/read-files-into-items'
 import { type Plan, readFilesIntoPlan } from '#domains/import/content/read-files-into-plan'
 import { type Comparison, reportOf } from '#domains/import/content/report'
 import { openUpload } from '#domains/import/files/open-upload-or-path'
@@ -15,7 +14,7 @@ import { importPeople } from '#domains/import/people/commands'
 import { checkConsent } from '#domains/import/people/rules'
 import type { Source } from '#domains/import/planned-item-types'
 import type { ImportOptions } from '#domains/import/schema'
-import { beginImport, hasLegacyImports } from '#domains/import/store'
+import { beginImport } from '#domains/import/store'
 import { formatFileAndLine, type OnProgress, type Report } from '#domains/import/view'
 import { runAbortablePreview } from '#domains/import/yield-to-event-loop'
 import { readSite } from '#domains/site/store'
@@ -60,17 +59,6 @@ export async function importOpenedFiles(
   const read = await readFilesIntoPlan(source, options, site, onProgress)
   if (!read.ok) return read
   const plan = read.value
-  const needsLegacyRules =
-    plan.files.some(({ as }) => as !== 'links') &&
-    ((!options.dryRun && plan.questions.length > 0) || (await hasLegacyImports(db())))
-  const legacy = needsLegacyRules ? await readFilesIntoItems(source, options, site, onProgress, true) : null
-  // A call that worked in release 0.4.0 isn't refused because we now find times that it missed.
-  const zone = plan.questions.find(({ name }) => name === 'timeZone')
-  if (zone && !options.dryRun && legacy?.questions.length === 0) {
-    plan.questions = plan.questions.filter((question) => question !== zone)
-    const message = t('We took times without a zone for {timeZone}.', { timeZone: site.timeZone })
-    plan.problems.push({ file: zone.file, line: zone.line, message })
-  }
   const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : checkNoOpenImportQuestions(plan)
   if (!ready.ok) return ready
 
@@ -83,7 +71,7 @@ export async function importOpenedFiles(
   const applyPlan = async (tx: Tx): Promise<Result<Comparison>> => {
     if (plan.exported) return ok(await importCommunity(tx, plan.exported, options.dryRun ?? false, onProgress))
     if (plan.people) return importPeople(tx, plan.people.entries, options, onProgress)
-    return importItems(tx, plan, { ...options, siteZone: site.timeZone, legacyItems: legacy?.items ?? [] }, onProgress)
+    return importItems(tx, plan, { ...options, siteZone: site.timeZone }, onProgress)
   }
   const work = async (tx: Tx): Promise<Result<Report>> => {
     if (!options.dryRun) await beginImport(tx)
