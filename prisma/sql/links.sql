@@ -54,11 +54,6 @@ BEGIN
       '[\u0001-\u002a\u002c-\u002f\u003a-\u0040\u005b-\u0060\u007b-\u00bf\u2000-\u206f\u3000-\u3004]+', '-', 'g')), ''), md5(name)) || ']]' END;
 END $$;
 
--- The keys of the [[names]] in a tree. Release 0.3.0 calls it while it hands over to this one.
-CREATE FUNCTION name_keys(tree jsonb) RETURNS text[] LANGUAGE sql IMMUTABLE PARALLEL SAFE SET search_path = pg_catalog, public AS $$
-  SELECT ARRAY(SELECT name_key(name #>> '{}') FROM jsonb_path_query(tree, 'strict $.**.dataWiki', silent => true) name)
-$$;
-
 -- The stems of a title, sorted, without filler. "Tail latency, again" has the subject of "What about tail latencies?".
 CREATE FUNCTION topic_subject(title text) RETURNS text LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path = pg_catalog, public AS $$
   SELECT array_to_string(tsvector_to_array(ts_delete(

@@ -20,13 +20,3 @@ BEGIN
 END $$;
 CREATE TRIGGER keep_opt_out AFTER DELETE ON "Subscription" FOR EACH ROW
   WHEN (OLD."endedAt" IS NOT NULL AND NOT OLD."undeliverable") EXECUTE FUNCTION keep_opt_out();
-
--- Records the announcements that release 0.5.0 sends during an upgrade, or after going back to it.
-CREATE FUNCTION copy_invited_to() RETURNS trigger LANGUAGE plpgsql AS $$
-BEGIN
-  INSERT INTO "Invitation" ("eventId", "email", "announced")
-  SELECT e."id", NEW."email", true FROM "Event" e WHERE e."id" = ANY(NEW."invitedTo") AND e."id" <> ALL(OLD."invitedTo")
-  ON CONFLICT ("eventId", "email") DO UPDATE SET "announced" = true WHERE NOT "Invitation"."announced";
-  RETURN NULL;
-END $$;
-CREATE TRIGGER copy_invited_to AFTER UPDATE OF "invitedTo" ON "Subscription" FOR EACH ROW EXECUTE FUNCTION copy_invited_to();

@@ -27,7 +27,7 @@ export async function findImportedKeys(tx: Tx, keys: readonly string[]): Promise
 /** Records that these keys were imported. Keys that are already recorded are ignored. */
 export async function recordImportedKeys(tx: Tx, keys: readonly string[]): Promise<void> {
   for (const batch of batchesOf(keys))
-    await tx.$executeRaw`INSERT INTO "ImportedItem" ("key", "bySets") SELECT unnest(${batch.map(hashOf)}::text[]), true ON CONFLICT DO NOTHING`
+    await tx.$executeRaw`INSERT INTO "ImportedItem" ("key") SELECT unnest(${batch.map(hashOf)}::text[]) ON CONFLICT DO NOTHING`
 }
 
 /** The fields needed to match an imported event with an existing one. */

@@ -188,6 +188,9 @@ function withoutOutdatedInstants(event: Record<string, unknown>) {
   return Object.fromEntries(Object.entries(event).filter(([field]) => !corrected.includes(field)))
 }
 
+/** Only 0.6.0 used this flag. The upgrade turns it into a request for the notes. */
+const withoutGotNotes = ({ gotNotes: _unused, ...invitation }: Record<string, unknown>) => invitation
+
 /** Today's export has each record of a release's export, with each of its fields. It only withholds more under the rule. */
 async function expectRecordsOf(release: string, count: number, organizer: { email: string }) {
   const today = await exported()
@@ -203,7 +206,11 @@ async function expectRecordsOf(release: string, count: number, organizer: { emai
   for (const [path, bytes] of lists) {
     const [now, then] = [today.get(path), Buffer.from(bytes)].map((file) => JSON.parse(String(file)))
     const withoutOtto = Array.isArray(now) ? now.filter(({ email }) => email !== organizer.email) : now
-    const adjust = { 'private/topics.json': withoutTime, 'private/events.json': withoutOutdatedInstants }[path]
+    const adjust = {
+      'private/topics.json': withoutTime,
+      'private/events.json': withoutOutdatedInstants,
+      'private/invitations.json': withoutGotNotes,
+    }[path]
     expect(withoutOtto, path).toMatchObject(adjust ? then.map(adjust) : then)
   }
 }

@@ -53,9 +53,7 @@ function markAnnounced(tx: Tx, eventId: string, which: Prisma.Sql): Promise<Anno
         SELECT s."id", s."email", i."email" IS NULL AS "isFirst" FROM ${unannouncedRecipientsOf(eventId)} ${which} FOR NO KEY UPDATE OF s),
       marked AS (
         INSERT INTO "Invitation" ("eventId", "email", "announced") SELECT ${eventId}::uuid, "email", true FROM batch
-        ON CONFLICT ("eventId", "email") DO UPDATE SET "announced" = true),
-      -- For release 0.5.0: see the column in the schema.
-      copied AS (UPDATE "Subscription" SET "invitedTo" = "invitedTo" || ${eventId}::uuid WHERE "id" IN (SELECT "id" FROM batch))
+        ON CONFLICT ("eventId", "email") DO UPDATE SET "announced" = true)
     SELECT * FROM batch ORDER BY "id"`
 }
 
@@ -71,7 +69,6 @@ export function markNotAnnounced(eventId: string, { email, isFirst }: Omit<Annou
 
     if (isFirst) await tx.invitation.deleteMany({ where: { eventId, email, declinedAt: null } })
     await tx.announcement.updateMany({ where: { eventId }, data: { mailed: { decrement: 1 } } })
-    await tx.$executeRaw`UPDATE "Subscription" SET "invitedTo" = array_remove("invitedTo", ${eventId}::uuid) WHERE "email" = ${email}`
   })
 }
 

@@ -270,7 +270,14 @@ export const recordSchemas = {
     invitationDue: flag,
     thankedAt: instant.nullable(),
   }),
-  invitations: z.object({ eventId: id, email, announced: flag, declinedAt: instant.nullable(), gotNotes: flag }),
+  invitations: z.object({
+    eventId: id,
+    email,
+    announced: flag,
+    declinedAt: instant.nullable(),
+    /** Always false, and not imported. 0.15.0 refuses an export without it. Remove it with its column. */
+    gotNotes: flag.optional(),
+  }),
   'walk-ins': z.object({ id, eventId: id, name: shortText, cameAt: instant }),
   moderators: z.object({ eventId: id, email, named: flag }),
   roles: z.object({ eventId: id, email, role: z.enum(eventRoles), named: flag, accepted: flag, createdAt: instant }),

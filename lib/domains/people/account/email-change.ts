@@ -284,11 +284,10 @@ async function moveStoppedSeries(tx: Tx, { personId, oldEmail, newEmail }: Addre
 async function moveEventInvitations(tx: Tx, { oldEmail, newEmail }: AddressChange): Promise<void> {
   await tx.$executeRaw`
     WITH moved AS (DELETE FROM "Invitation" WHERE "email" = ${oldEmail} RETURNING *)
-    INSERT INTO "Invitation" AS i ("eventId", "email", "announced", "declinedAt", "gotNotes")
-    SELECT "eventId", ${newEmail}, "announced", "declinedAt", "gotNotes" FROM moved
+    INSERT INTO "Invitation" AS i ("eventId", "email", "announced", "declinedAt")
+    SELECT "eventId", ${newEmail}, "announced", "declinedAt" FROM moved
     ON CONFLICT ("eventId", "email") DO UPDATE
-      SET "announced" = i."announced" OR excluded."announced", "gotNotes" = i."gotNotes" OR excluded."gotNotes",
-          "declinedAt" = coalesce(i."declinedAt", excluded."declinedAt")`
+      SET "announced" = i."announced" OR excluded."announced", "declinedAt" = coalesce(i."declinedAt", excluded."declinedAt")`
 }
 
 /**

@@ -153,7 +153,9 @@ export async function moveSubscription(tx: Tx, change: { oldEmail: string; newEm
   const emails = [oldEmail, newEmail]
   // Delete both addresses' subscriptions; the one to keep is recreated below. If its owner had unsubscribed, deleting a
   // subscription makes a database trigger save an opt-out, which `deleteOptOuts` then returns.
-  const rows = await tx.$queryRaw<Subscription[]>`DELETE FROM "Subscription" WHERE "email" = ANY(${emails}) RETURNING *`
+  await tx.$executeRaw`SELECT FROM "Subscription" WHERE "email" = ANY(${emails}) FOR UPDATE`
+  const rows = await tx.subscription.findMany({ where: { email: { in: emails } } })
+  await tx.subscription.deleteMany({ where: { id: { in: rows.map(({ id }) => id) } } })
   const optOuts = await deleteOptOuts(tx, emails)
   const formerIds = [
     ...new Set([...rows.map(({ id }) => id), ...[...rows, ...optOuts].flatMap((row) => row.formerIds)]),

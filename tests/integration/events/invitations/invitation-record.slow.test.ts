@@ -157,22 +157,12 @@ it('offers a new subscriber the next event only on the page, until its invitatio
   expect(await seatPath()).toBe(`/events/${event.slug}#rsvp`)
 })
 
-it('stays in step with the column that release 0.5.0 uses', async () => {
-  const { olga, first, second } = await threeEvents()
-  await aSubscriber('sue')
-  await announce(olga, first)
-  expect(await db().subscription.findMany()).toMatchObject([{ invitedTo: [first] }])
-
-  await db().subscription.updateMany({ data: { invitedTo: { push: second } } })
-  expect(await db().invitation.findMany({ where: { eventId: second } })).toMatchObject([{ announced: true }])
-})
-
 it('takes over earlier announcements and messages in its migration', async () => {
   const { olga, first, second } = await threeEvents()
   await aSubscriber('sue')
   valued(await sendMessage(olga, second, { subscribers: true }))
-  await announce(olga, first)
   await db().invitation.deleteMany()
+  await db().$executeRaw`UPDATE "Subscription" SET "invitedTo" = ARRAY[${first}::uuid]`
 
   const [file = ''] = globSync('prisma/migrations/*_invitations_record/migration.sql')
   for (const [insert] of readFileSync(file, 'utf8').matchAll(/^INSERT[^;]+/gm)) await db().$executeRawUnsafe(insert)
