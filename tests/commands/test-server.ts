@@ -6,7 +6,7 @@ import { installWithApt } from '#tests/commands/testing/debian'
 import { vitest } from '#tests/commands/testing/suites'
 import { clearSiteSettings, newTally, printSummary } from '#tests/commands/testing/tally'
 
-// npm run test:server: runs `deploy` and `setup` on new Debian systems, each in a container without a network.
+// npm run test:server [-- FILE...]: runs `deploy` and `setup` on new Debian systems, each in a container without a network.
 
 await runCommand(async (lifecycle) => {
   if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version'))
@@ -20,6 +20,8 @@ await runCommand(async (lifecycle) => {
   await lifecycle.open(ensureBuild)
   rmSync('tests/.results/server.log', { force: true })
   const tally = newTally()
-  await lifecycle.open(() => tally.run('deploy and setup on Debian', () => vitest('server')))
+  await lifecycle.open(() =>
+    tally.run('deploy and setup on Debian', () => vitest('server', { files: process.argv.slice(2) })),
+  )
   process.exitCode = printSummary(tally) ? 0 : 1
 })

@@ -20,7 +20,7 @@ export const contributorHelp = {
     options: [date, inOrder, ['--half NAME', 'run only one half: browsers or rest']],
   },
   'test-browsers': { does: 'Run the tests in WebKit and Firefox.', takes: '', options: [] },
-  'test-server': { does: 'Run the tests of deploy and setup on Debian, as root.', takes: '', options: [] },
+  'test-server': { does: 'Run the tests of deploy and setup on Debian, as root.', takes: '[FILE...]', options: [] },
   check: {
     does: 'Run types, lint and unit tests for the uncommitted changes, or only these test files.',
     takes: '[FILE...]',
