@@ -1,5 +1,6 @@
+import { globSync } from 'node:fs'
 import { expect, it, onTestFinished } from 'vitest'
-import { restoreBackup } from '#lib/db/backup/restore'
+import { restoreBackup, verifyBackup } from '#lib/db/backup/restore'
 import { newClient } from '#lib/db/connection'
 import {
   appliedMigrations,
@@ -34,6 +35,14 @@ async function connectAs(url: string, name: string) {
   onTestFinished(() => client.end())
   return { becomes: (other: string) => client.query(`SET application_name = '${other}'`) }
 }
+
+it('is the last release whose backup we keep', async () => {
+  const backups = globSync('tests/fixtures/releases/*.backup.gz')
+  const last = backups.sort((one, other) => one.localeCompare(other, 'en', { numeric: true })).at(-1) ?? ''
+
+  expect(last).toContain(`/${previousRelease.number}.`)
+  expect((await verifyBackup(last)).head.migrations.at(-1)).toBe(previousRelease.lastMigration)
+})
 
 it('changes nothing while an older release runs, and migrates once that has stopped', async () => {
   const url = await databaseWith(ofOlderRelease)
