@@ -69,7 +69,7 @@ export type AuditActions = {
   'subscriber-removed': { subject: 'person' }
   'settings-saved': { subject: 'site' }
   'community-exported': { subject: 'site' }
-  /** Written by lib/db/backup/record-restore.ts. */
+  /** Written by lib/db/backup/record-restore.ts, which also adds what the restore held. */
   'backup-restored': { subject: 'site'; detail: { madeAt: string } }
   'token-made': { subject: 'site' }
   'webhook-added': { subject: 'site' }

@@ -126,6 +126,8 @@ export const workers: Workers = {
   'check-links': () => checkLinks(),
   'finish-email-change': ({ changeId }) => finishUnopposedEmailChange(changeId),
   'renew-invitations': ({ personId }) => resendInvitationsToNewEmail(personId),
-  'tell-of-restore': () => correctEventTimes().then(tellOrganizersOfRestore),
+  'tell-of-restore': async ({ isSilent }) => {
+    if (!isSilent) await correctEventTimes().then(tellOrganizersOfRestore)
+  },
   'clean-up': () => purgeExpiredData(),
 }

@@ -51,7 +51,7 @@ export type Tasks = {
   'finish-email-change': { changeId: string }
   'renew-invitations': { personId: string }
   /** Queued by lib/db/backup/record-restore.ts. */
-  'tell-of-restore': Record<string, never>
+  'tell-of-restore': { isSilent?: true }
   'clean-up': Record<string, never>
 }
 

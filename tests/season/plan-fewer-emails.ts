@@ -6,7 +6,7 @@ import { inOrder, type Plan } from '#tests/season/plan'
 import { atLatest } from '#tests/season/step'
 import { come, rsvpToNext, stepAbout, tokenIn } from '#tests/season/steps-empty-seat'
 import * as notes from '#tests/season/steps-notes'
-import { moveServer } from '#tests/season/steps-restore'
+import { restoreWithOverdueMessage } from '#tests/season/steps-restore'
 import { opensAllLinks } from '#tests/season/steps-stranger'
 import * as time from '#tests/season/steps-time'
 import { laptopOf } from '#tests/season/users'
@@ -27,7 +27,7 @@ export const fewerEmailsPlans: fc.Arbitrary<Plan> = fc.record({
     rsvpToNext(quiet),
     rsvpToNext(other),
     stepAbout(quiet, 'PERSON turns reminders off', ({ person }) => setOwnWantsReminders(person, false)),
-    moveServer,
+    restoreWithOverdueMessage,
     time.joinOpens,
     time.meetingStarts,
     atLatest(inOrder(come(quiet), come(other), time.meetingEnds, notes.publish)),

@@ -14,6 +14,7 @@ import { deriveServerActionKey } from './action-keys.ts'
 import { containerBanner, startupBanner } from './banner.ts'
 import { deleteOldBuilds, markBuildInUse } from './builds.ts'
 import { keepHeapSmall } from './heap.ts'
+import { describeHeldItems } from './held-items.ts'
 import { type RunningSite, registerRunningSite } from './running.ts'
 import { stopOldVersion } from './upgrade.ts'
 
@@ -108,12 +109,17 @@ export async function startHealthChecks(lifecycle: Lifecycle, options: { hasWork
 }
 
 export async function startJobWorker(): Promise<{ stop(): Promise<void> }> {
-  const [{ startWorker }, { workers }, { closeTransport }, { retryWaitingMails }] = await Promise.all([
-    import('#lib/jobs/worker'),
-    import('#domains/wire'),
-    import('#domains/mail/transport'),
-    import('#domains/mail/send'),
-  ])
+  const [{ startWorker }, { workers }, { closeTransport }, { retryWaitingMails }, { holdAfterRestore }] =
+    await Promise.all([
+      import('#lib/jobs/worker'),
+      import('#domains/wire'),
+      import('#domains/mail/transport'),
+      import('#domains/mail/send'),
+      import('#domains/events/messages/hold-after-restore'),
+    ])
+  const held = await holdAfterRestore()
+  if (held.length > 0) console.log(describeHeldItems(held))
+
   await retryWaitingMails()
   const worker = await startWorker(workers)
   return { stop: () => worker.stop().finally(closeTransport) }

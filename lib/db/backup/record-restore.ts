@@ -2,7 +2,7 @@ import type { Client } from 'pg'
 import { newClient } from '#lib/db/connection'
 import { newId } from '#lib/ids'
 
-// A live site's restore in the audit log. Uses plain SQL, as `restore` and `backup` may have no Prisma client.
+// A live site's restore in the audit log. Uses plain SQL, as `backup` may have no Prisma client.
 
 /** Also queues the job that emails the organizers. This must work on every release's schema, since migrations come later. */
 export async function recordRestore(client: Client, madeAt: string): Promise<void> {
@@ -13,12 +13,22 @@ export async function recordRestore(client: Client, madeAt: string): Promise<voi
   await client.query(`SELECT graphile_worker.add_job('tell-of-restore', job_key := 'tell-of-restore')`)
 }
 
-/** The id of the last restore's entry, and the time of its backup. */
-export type LastRestore = { id: string; madeAt: Date }
+/** For a copy in local mode, or from there. The job only marks the restore as pending. This too runs before migrations. */
+export async function markSilentRestore(client: Client): Promise<void> {
+  await client.query(
+    `SELECT graphile_worker.add_job('tell-of-restore', '{"isSilent": true}'::json, job_key := 'silent-restore')`,
+  )
+}
+
+/** What a restore held. `id` is the message's or the event's. `waiting` counts its held emails, if it had begun. */
+export type HeldItem = { kind: 'message' | 'invitation'; id: string; waiting: number }
+
+/** The id of the last restore's entry, the time of its backup, and what it held. */
+export type LastRestore = { id: string; madeAt: Date; held: HeldItem[] }
 
 export const lastRestoreSql = `
-  SELECT "id", ("detail"->>'madeAt')::timestamptz AS "madeAt" FROM public."AuditEntry"
-   WHERE "act" = 'backup-restored' ORDER BY "at" DESC LIMIT 1`
+  SELECT "id", ("detail"->>'madeAt')::timestamptz AS "madeAt", coalesce("detail"->'held', '[]') AS "held"
+    FROM public."AuditEntry" WHERE "act" = 'backup-restored' ORDER BY "at" DESC LIMIT 1`
 
 export async function readRestoredBackupTime(databaseUrl: string): Promise<number | undefined> {
   const client = newClient(databaseUrl, 'quorum-backup')

@@ -17,7 +17,7 @@ import { migrationNames } from '#lib/db/migrate/read-migration-files'
 import { siteModeOf } from '#lib/env'
 import { type BackupFooter, type BackupHeader, listTablesToBackUp, type TableHeader } from './backup.ts'
 import { BackupLines } from './line-reader.ts'
-import { recordRestore } from './record-restore.ts'
+import { markSilentRestore, recordRestore } from './record-restore.ts'
 
 /**
  * `migrated` lists the migrations applied after the restore. `tokens` lists the backup's access tokens, which work
@@ -35,7 +35,7 @@ type RestoredToken = { name: string; owner: string }
 
 /**
  * Restores a backup into an empty database: its schema, all rows in one transaction, then newer migrations. The whole
- * file is checked first. Waiting jobs are restored; sessions are not.
+ * file is checked first. Waiting jobs are restored; sessions are not. `holdAfterRestore` stops those that would email people twice.
  * @throws BackupError whose message says what to do
  */
 export async function restoreBackup(databaseUrl: string, file: string): Promise<RestoreResult> {
@@ -72,7 +72,7 @@ export function loadBackup(databaseUrl: string, file: string, head: BackupHeader
     await client.query('BEGIN')
     await restoreTables(client, file, await listTablesToBackUp(client))
     const wasLocal = await wasMadeInLocalMode(client, head)
-    if (!isLocal() && !wasLocal) await recordRestore(client, head.madeAt)
+    await (isLocal() || wasLocal ? markSilentRestore(client) : recordRestore(client, head.madeAt))
     await client.query('COMMIT')
     return wasLocal
   })

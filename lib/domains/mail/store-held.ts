@@ -1,3 +1,4 @@
+import type { HeldItem } from '#lib/db/backup/record-restore'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { deleteUnlockedJobs } from '#lib/db/job-queue-sql'
@@ -97,4 +98,30 @@ export async function holdQueuedListMails(tx: Tx): Promise<void> {
 
   const ids = (await deleteUnlockedJobs<{ mailId: string }>(tx, keys)).map(({ mailId }) => mailId)
   await tx.outgoingMail.updateMany({ where: { id: { in: ids } }, data: { ...noFailure, isHeld: true } })
+}
+
+/**
+ * Marks the waiting emails of messages and invitations as failed, so that they go out only if an organizer sends them
+ * again. An organizer's test is left alone. No worker may be running.
+ */
+export async function failWaitingMailsAfterRestore(tx: Tx): Promise<HeldItem[]> {
+  const groups = await tx.$queryRaw<(HeldItem & { keys: string[] })[]>`
+    WITH failed AS (
+      UPDATE "OutgoingMail" m
+         SET "failedAt" = now(), "lastError" = 'We held it after a restore, since it may have gone out already.',
+             "errorCause" = NULL, "errorSetting" = NULL, "errorCommand" = NULL, "errorResponse" = NULL,
+             "isHeld" = false, "releasedAt" = CASE WHEN m."isHeld" THEN now() ELSE m."releasedAt" END
+       WHERE mail_is_waiting(m) AND (m."kind" = 'guest-message' AND NOT m."payload" ? 'test'
+          OR m."kind" = 'event-announced' AND m."payload" ? 'subscriptionId')
+      RETURNING m."id", m."kind", m."payload")
+    SELECT CASE "kind" WHEN 'guest-message' THEN 'message' ELSE 'invitation' END AS "kind",
+           coalesce("payload"->>'messageId', "payload"->>'eventId') AS "id", count(*)::int AS "waiting",
+           array_agg('mail:' || "id") AS "keys"
+      FROM failed GROUP BY 1, 2 ORDER BY 1 DESC, 2`
+
+  await deleteUnlockedJobs(
+    tx,
+    groups.flatMap(({ keys }) => keys),
+  )
+  return groups.map(({ kind, id, waiting }) => ({ kind, id, waiting }))
 }

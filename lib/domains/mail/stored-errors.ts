@@ -15,8 +15,9 @@ const translateStoredText = storedTextTranslator(() => [
       (setting) => () => adviceByCause()[cause]?.replaceAll('MAIL_URL', setting) ?? '',
     ),
   ),
-  // SQL writes these, in store-suppressed-addresses.ts and lib/domains/sample/leave-local-mode.ts.
+  // SQL writes these, in store-suppressed-addresses.ts, store-held.ts and lib/domains/sample/leave-local-mode.ts.
   () => t('The mail server refused an email to this subscriber.'),
+  () => t('We held it after a restore, since it may have gone out already.'),
   () => t('It only reached the local mailbox, before this site was online.'),
   (subject) => t('“{subject}” only reached the local mailbox, before this site was online.', { subject }),
 ])

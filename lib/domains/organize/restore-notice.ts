@@ -1,4 +1,5 @@
 import { readEventCard } from '#domains/events/mail-parts/mail'
+import { getHeldItems, type NamedHeldItem } from '#domains/events/messages/hold-after-restore'
 import { publicEvents } from '#domains/events/rules-status'
 import { enqueueMails } from '#domains/mail/outbox'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
@@ -19,6 +20,8 @@ import { t } from '#lib/translation/t'
 // Tells the organizers that the site was restored from a backup. Only they know what happened after that backup.
 
 const maxListedEvents = 10
+
+type ListedItem = { name: string; line: string; url: string }
 
 async function findLastRestore(): Promise<LastRestore | undefined> {
   const [restore] = await db().$queryRaw<LastRestore[]>`${Prisma.raw(lastRestoreSql)}`
@@ -64,6 +67,7 @@ export const restoreMails: Pick<MailTemplates, 'site-restored'> = {
         },
         ...whatToRedo(site).map((text) => ({ text })),
         { link: { label: t('Open Organize'), url: env().siteUrl + paths.organize() } },
+        ...heldItemBlocks(await getHeldItems(restore.held)),
         ...(await readUpcomingEventBlocks(site)),
       ],
       organizerFooter(),
@@ -75,15 +79,35 @@ function whatToRedo(site: SiteView): string[] {
   return [
     t('If the site only moved to another server, there is nothing to redo.'),
     t('Repeat later cancellations and changes first. Until then, guests get reminders for the events as they were.'),
-    t(
-      'Check scheduled invitations and messages. Those that were sent after the backup go out again, and some may have already.',
-    ),
     t('Ask guests who RSVP’d or canceled later to do it again. Links for those new RSVPs no longer work.'),
     t(
       'People who unsubscribed, were removed, or deleted their account since then are back. So are earlier roles and revoked access tokens. Remove those again.',
     ),
     ...(isMembersOnly(site) ? [] : [t('The site is public. If you had made it for members only, do that again.')]),
   ]
+}
+
+function heldItemBlocks(held: NamedHeldItem[]): MailBlock[] {
+  if (held.length === 0) return []
+
+  return [
+    { heading: t('Invitations and messages that we held'), profiles: held.map(describeHeldItem) },
+    { text: t('These may have gone out after the backup. Send those that didn’t, once you’ve redone the rest.') },
+  ]
+}
+
+function describeHeldItem({ kind, id, eventId, title, waiting }: NamedHeldItem): ListedItem {
+  const listed = (line: string, path: string) => ({ name: title, line, url: env().siteUrl + path })
+
+  if (waiting > 0)
+    return listed(
+      t('{count, plural, one {# email is} other {# emails are}} left, and listed as failed.', { count: waiting }),
+      paths.organizeMail(),
+    )
+
+  return kind === 'message'
+    ? listed(t('This message is a draft again.'), paths.organizeMessage(eventId, id))
+    : listed(t('Its invitation is on hold.'), paths.organizeAnnounce(id))
 }
 
 /** Includes canceled events, since an organizer may have restored one after the backup. */
@@ -101,7 +125,7 @@ async function readUpcomingEventBlocks(site: SiteView): Promise<MailBlock[]> {
   return [{ heading: t('Upcoming events, as the site has them now'), profiles: listed }, ...more]
 }
 
-async function describeEvent(event: Event, site: SiteView): Promise<{ name: string; line: string; url: string }> {
+async function describeEvent(event: Event, site: SiteView): Promise<ListedItem> {
   const { facts, canceled } = await readEventCard(db(), event.id, site)
 
   return {

@@ -22,7 +22,7 @@ it('refuses to back up a database without people', async () => {
   expect(backUp()).toMatchObject({ status: 0, stdout: expect.stringMatching(/rows are backed up/) })
 })
 
-it('lists the access tokens that a restore brings back, and says that the site is public', async () => {
+it('lists the access tokens that a restore brings back, what it holds, and says that the site is public', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-restore-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const { status, stdout } = spawnSync(
@@ -35,6 +35,7 @@ it('lists the access tokens that a restore brings back, and says that the site i
   )
   expect(status).toBe(0)
   expect(stdout).toContain('revoke it again in Organize:\n  - Newsletter (olga@example.org)\n')
+  expect(stdout).toContain('- The invitation to "Summer workshop" has 1 email left')
   expect(stdout).toContain('personal calendar address')
   expect(stdout).toContain('The restored site is public')
 })

@@ -81,6 +81,14 @@ async function saveSample() {
 /** All rows, except those with the dates of migrations. */
 const contentOf = (url: string) => fingerprint(url, ['public._prisma_migrations'])
 
+/** Without the one job that a restore adds. */
+async function restoredContentOf(url: string): Promise<Record<string, string>> {
+  const added = await server(`DELETE FROM graphile_worker._private_jobs WHERE key = 'silent-restore' RETURNING id`, url)
+  expect(added).toHaveLength(1)
+
+  return contentOf(url)
+}
+
 it('restores all rows, waiting jobs and sequences', async () => {
   const { whole, mode, rows, content } = await aBackup()
   expect(mode).toBe(0o600)
@@ -88,7 +96,7 @@ it('restores all rows, waiting jobs and sequences', async () => {
   await writeFile(file, whole)
   const target = await emptyDatabase()
   expect(await restoreBackup(target, file)).toMatchObject({ rows, migrated: [] })
-  expect(await contentOf(target)).toEqual(content)
+  expect(await restoredContentOf(target)).toEqual(content)
   const constraints = `SELECT conname, pg_get_constraintdef(oid) AS text FROM pg_constraint ORDER BY 1, 2`
   expect(await server(constraints, target)).toEqual(await server(constraints))
   const next = await server(`SELECT graphile_worker.add_job('send-mail', '{}'::json)`, target)
@@ -146,7 +154,7 @@ it('is a consistent snapshot while others write', async () => {
   await writeFile(file, Buffer.concat(parts))
   const target = await copyOfDatabase(migrated)
   await restoreBackup(target, file)
-  expect(await contentOf(target)).toEqual(before)
+  expect(await restoredContentOf(target)).toEqual(before)
   expect(await contentOf(databaseUrl)).not.toEqual(before)
 })
 
@@ -250,7 +258,7 @@ it('restores only into an empty database, once, and again after a failure', asyn
   await expect(restoreBackup(target, breaking)).rejects.toThrow()
   const both = await Promise.allSettled([restoreBackup(target, file), restoreBackup(target, file)])
   expect(both.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected'])
-  expect(await contentOf(target)).toEqual(content)
+  expect(await restoredContentOf(target)).toEqual(content)
   await expect(restoreBackup(target, file)).rejects.toThrow(/is not empty \(public\..*into a new one only/)
 })
 

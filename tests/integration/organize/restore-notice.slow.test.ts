@@ -67,7 +67,7 @@ it('tells each organizer once of the backup’s time, what to redo, and the upco
 
   const notices = await sentNotices()
   expect(notices.map(({ recipient }) => recipient)).toEqual(['olga@example.org', 'omar@example.org'])
-  expect(notices[0]?.text).toMatch(/Mar 4, 2020, \d.*cancellations and changes.*scheduled.*RSVP’d.*Raft <b>night/s)
+  expect(notices[0]?.text).toMatch(/Mar 4, 2020, \d.*cancellations and changes.*RSVP’d.*Raft <b>night/s)
   expect(notices[0]?.text).toContain('Canceled: Picnic')
   expect(notices[0]?.html).not.toMatch(/Unpublished|<b>night/)
   expect(await auditEntries()).toMatchObject([{ actorId: null, detail: { by: 'command-line', madeAt } }])

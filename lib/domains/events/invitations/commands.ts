@@ -164,6 +164,24 @@ async function tellOrganizersBeforeAnnouncement(tx: Tx, eventId: string): Promis
   await store.saveAnnouncementSettings(tx, eventId, { inviteNoticeAt: await readDatabaseTime(tx) })
 }
 
+/** Puts the automatic invitations that are due on hold, and returns their events' ids. One without recipients keeps waiting. */
+export async function holdDueAnnouncements(tx: Tx): Promise<string[]> {
+  const held: string[] = []
+  for (const { id, due } of await store.listUnannouncedEvents(tx)) {
+    if (!due || (await store.countAnnouncementRecipients(tx, id)) === 0) continue
+
+    await store.saveAnnouncementSettings(tx, id, { inviteHeld: true })
+    held.push(id)
+  }
+  return held
+}
+
+/** Does at once what the waiting jobs `announce-event` would do. */
+export async function queueUnfinishedAnnouncements(): Promise<void> {
+  for (const { eventId } of await db().announcement.findMany({ where: { finishedAt: null } }))
+    await queueAnnouncementMails(eventId)
+}
+
 /** Runs the job `announce-event`. Progress is saved with each batch of emails, so a restarted job repeats none. */
 export async function queueAnnouncementMails(eventId: string): Promise<void> {
   await sendDueCalendarInvitationsOf(eventId)
