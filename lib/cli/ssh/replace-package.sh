@@ -115,7 +115,7 @@ leave_stopped() {
   cat <<END
 
 The site is stopped: its migrations have begun, and the old version can’t use the new schema.
-Fix the cause, and deploy again. Or go back with the backup, as “Going back” in docs/upgrading.md says:
+Fix the cause, and deploy again. Or follow “Going back to an older release” in docs/backups.md, with these:
   The old package: $folder/packages/$old.tgz
   The backup: $1
 END

@@ -51,6 +51,6 @@ export async function assertHasRequiredMigration(client: Client, known: string[]
 
   throw new DatabaseError(
     'This version is too old for this database: you can go back by only one release. The data is unchanged.\n' +
-      'Use a newer release, or restore a backup that this one made. See “Going back” in docs/upgrading.md.',
+      'Use a newer release, or restore a backup that this one made. See “Going back to an older release” in docs/backups.md.',
   )
 }
