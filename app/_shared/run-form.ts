@@ -22,9 +22,6 @@ type FormActionSteps<Input, Value> = {
 /**
  * The body of a server action: parses the form, and runs one command with a rate limit. After bad input or a refusal,
  * the form gets the failure and keeps its values.
- *
- * Declare each action as a function that calls this, not with `export const`. Next derives an action's id from its
- * parameters, and a changed id breaks forms that were opened before an upgrade.
  */
 export async function runForm<Input, Value>(
   form: FormData,

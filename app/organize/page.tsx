@@ -1,6 +1,5 @@
 import { Plus } from 'lucide'
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/_shared/guard'
 import { checkOff } from '#app/actions'
@@ -44,15 +43,6 @@ export default async function OrganizeHomePage({ searchParams }: PageProps<'/org
   if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can manage events.'))
   const listQuery = await searchParams
   const wanted = pageNumber.parse(listQuery.page)
-  // The list of events used to be at this URL, so redirect old bookmarks.
-  if (listQuery.q || listQuery.upcoming)
-    redirect(
-      paths.organizeEvents({
-        q: [listQuery.q].flat()[0] ?? '',
-        upcoming: pageNumber.parse(listQuery.upcoming),
-        page: wanted,
-      }),
-    )
 
   const [card, site, turnout] = await Promise.all([loadCard(actor), currentSite(), getTurnout(actor, wanted)])
   const create = (

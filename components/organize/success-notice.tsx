@@ -34,7 +34,6 @@ const successMessages = perLanguage(() => ({
   'date-skipped': t('Skipped. There’s no event on that date. Restore brings it back as it was.'),
   'date-restored': t('Restored. The event is back.'),
   answered: t('Your answer is on its way.'),
-  open: t('Reopened.'),
   'offer-new': t('Moved to New.'),
   'offer-talking': t('Moved to Talking.'),
   'offer-planned': t('Moved to Planned.'),

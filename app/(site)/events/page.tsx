@@ -1,5 +1,4 @@
 import type { Metadata } from 'next'
-import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { currentNextEvent } from '#app/_shared/current-next-event'
 import { nextEventLinkPreviewOf } from '#app/_shared/link-preview-metadata'
@@ -20,12 +19,10 @@ import { getEventsPage } from '#domains/events/lists/queries'
 import { coverWithoutEvent } from '#domains/events/pictures/view'
 import { getJoinOption } from '#domains/events/rsvp/join-option'
 import { getRememberedSeat } from '#domains/events/rsvp/remembered-seat'
-import { eventsPerPage } from '#domains/events/view'
 import { getLatestMeetings } from '#domains/notes/queries-list'
-import { meetingsPerPage } from '#domains/notes/view-list'
 import { currentSite, currentSiteWithIntroduction } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
-import { timeZoneOfActor, visitor } from '#lib/auth/actor'
+import { timeZoneOfActor } from '#lib/auth/actor'
 import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 import { env } from '#lib/env'
 import { currentActor, currentCookies } from '#lib/http/current-request'
@@ -43,10 +40,7 @@ export async function generateMetadata({ searchParams }: PageProps<'/events'>): 
 }
 
 export default async function EventsPage({ searchParams }: PageProps<'/events'>): Promise<ReactNode> {
-  const listQuery = await searchParams
-  const [aheadPage, pastPage] = [pageNumber.parse(listQuery.upcoming), pageNumber.parse(listQuery.page)]
-  if (pastPage > 1) redirect(await notesPathOfPastPage(pastPage))
-
+  const aheadPage = pageNumber.parse((await searchParams).upcoming)
   const isFirstPage = aheadPage === 1
   const actor = await currentActor()
   const [site, next, ahead, past] = await Promise.all([
@@ -116,11 +110,4 @@ function PublicCalendar({ name }: { name: string }): ReactNode {
       </Card>
     </details>
   )
-}
-
-/** Links to `/events?page=` mean a page of past events. This is the page of notes that has the first of them. */
-async function notesPathOfPastPage(wanted: number): Promise<string> {
-  const { page } = await getEventsPage(visitor, 'past', wanted)
-  const newerEvents = (page - 1) * eventsPerPage
-  return paths.allNotes(Math.floor(newerEvents / meetingsPerPage) + 1)
 }

@@ -16,7 +16,6 @@ import { mayEditSite } from '#domains/site/policy'
 import { getMemberDomains, getSiteTexts } from '#domains/site/queries'
 import { isMembersOnly } from '#domains/site/view'
 import { env } from '#lib/env'
-import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { zoneOptions } from '#lib/time/zone-input'
 import { t } from '#lib/translation/t'
@@ -24,25 +23,18 @@ import { saveSettings } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: site settings'), robots: { index: false } })
 
-const confirmations = perLanguage(
-  (): Record<string, string> => ({
-    saved: t('Saved. It’s live on every page.'),
-    logo: t('Your new logo is in place.'),
-    'no-logo': t('The logo is removed.'),
-  }),
-)
-
 export default async function SiteSettingsPage({ searchParams }: PageProps<'/organize/settings'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeSettings())
   if (!mayEditSite(actor)) return forbiddenPage(t('Only organizers can change site settings.'))
   const { done, at } = await searchParams
   const [site, texts, backups] = await Promise.all([currentSite(), getSiteTexts(), getBackupStatus(actor)])
   const [memberDomains, memberCount] = await Promise.all([getMemberDomains(actor), countMembers(actor)])
-  const confirmation = typeof done === 'string' && Object.hasOwn(confirmations(), done) ? confirmations()[done] : null
   const since = String(at)
   return (
     <OrganizePage active="settings">
-      {confirmation ? <FlashMessage key={since} title={confirmation} className="mb-8" /> : null}
+      {done === 'saved' ? (
+        <FlashMessage key={since} title={t('Saved. It’s live on every page.')} className="mb-8" />
+      ) : null}
       <PageHeader title={t('Site settings')} />
       <SettingsForm
         key={`form-${since}`}

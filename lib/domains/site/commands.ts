@@ -33,7 +33,7 @@ function renderTexts(input: Pick<SiteSettings, SiteTextKey>): Result<SiteTexts> 
 }
 
 /** A logo from `prepareLogo`, or null to remove the logo. `seen` is the version that the form showed. */
-export type LogoChange = { bytes: Uint8Array<ArrayBuffer> | null; seen?: number | undefined }
+export type LogoChange = { bytes: Uint8Array<ArrayBuffer> | null; seen: number }
 
 /** Saves the settings, unless they were changed since `revision`. */
 export async function saveSiteSettings(actor: Actor, input: SiteSettings, logo?: LogoChange): Promise<Result<null>> {
@@ -72,25 +72,13 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings, logo?:
   return saved
 }
 
-/** Replaces the logo, unless it has changed since the version `seen`. Resize `bytes` with `prepareLogo` first. */
-export async function saveLogo(actor: Actor, bytes: Uint8Array<ArrayBuffer>, seen?: number): Promise<Result<null>> {
-  if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can change site settings.'))
-  return transaction((tx) => writeLogo(tx, actor, { bytes, seen }))
-}
-
-/** Deletes the logo, unless it has changed since the version `seen`. Idempotent. */
-export async function removeLogo(actor: Actor, seen?: number): Promise<Result<null>> {
-  if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can change site settings.'))
-  return transaction((tx) => writeLogo(tx, actor, { bytes: null, seen }))
-}
-
 async function writeLogo(tx: Tx, actor: Actor, { bytes, seen }: LogoChange): Promise<Result<null>> {
   const type = bytes && checkPicture(bytes, 'logo')
   if (type && !type.ok) return type
 
   const version = await store.lockLogo(tx)
   if (!bytes && version === 0) return ok(null)
-  if (seen !== undefined && seen !== version) return logoChanged()
+  if (seen !== version) return logoChanged()
 
   const saved = await store.saveLogo(tx, bytes && type && { bytes, type: type.value }, await readDatabaseTime(tx))
   if (!saved) return noSite()

@@ -185,7 +185,7 @@ test('whoever comes to add topics to a scheduled invitation doesn’t send it, a
 test('an organizer writes to subscribers without an event', async ({ page, request }) => {
   const email = await aSubscriber('Cy')
   await signInAs(page, 'organizer')
-  await page.goto('/organize/subscribers')
+  await page.goto('/organize/people?show=subscribers&sort=newest')
   await openPageMenu(page)
   await page.getByRole('link', { name: 'Write to subscribers' }).click()
   await page.getByRole('link', { name: 'Write a message' }).click()

@@ -13,13 +13,6 @@ test('the list of notes searches what was discussed', async ({ page }) => {
   await expect(page.getByText('Retries made our outage worse')).toHaveCount(0)
 })
 
-test('a page of past events leads to the list of notes', async ({ page }) => {
-  for (const number of [2, 999]) {
-    await page.goto(`/events?page=${number}`)
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Notes')
-  }
-})
-
 test('a phone has search in the header, and a popular topic leads to search', async ({ page }) => {
   await page.goto('/about')
   await expect(page.getByRole('banner').getByRole('link', { name: 'Search' })).toBeInViewport({ ratio: 1 })

@@ -41,8 +41,7 @@ test('Organize leads with the next event, and its navigation works without JavaS
   await page.setViewportSize({ width: 1440, height: 900 })
   await expect(page.getByRole('table').locator('.avatar').first()).toBeVisible()
 
-  await page.goto('/organize?q=distributed')
-  await expect(page).toHaveURL(/\/organize\/events\?q=distributed/)
+  await page.goto('/organize/events?q=distributed')
   await expect(page.getByRole('table', { name: 'Past events' }).locator('.event-cover').first()).toBeVisible()
 })
 

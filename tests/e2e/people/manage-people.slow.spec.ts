@@ -36,9 +36,3 @@ for (const javaScriptEnabled of [true, false])
       expect((await awaitMail(request, other, /Want invitations/)).text).toContain('We met on Thursday.')
     })
   })
-
-test('the former address of the subscribers keeps its filters', async ({ page }) => {
-  await signInAs(page, 'organizer')
-  await page.goto('/organize/subscribers?q=a%2Bb&show=ended&page=2')
-  await expect(page).toHaveURL('/organize/people?q=a%2Bb&show=unsubscribed&sort=newest&page=2')
-})

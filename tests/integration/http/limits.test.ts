@@ -11,7 +11,7 @@ import { endTheOthers } from '../../../app/(account)/settings/actions.ts'
 import { cancelSeat, saveSeat } from '../../../app/(site)/events/[slug]/actions.ts'
 import { GET as ownData } from '../../../app/api/own-data/route.ts'
 import { writeResource } from '../../../app/organize/library/resources/[id]/actions.ts'
-import { changeLogo } from '../../../app/organize/settings/actions.ts'
+import { saveSettings } from '../../../app/organize/settings/actions.ts'
 
 // Limits per person, tested with real server actions called by the person in the request's cookie.
 
@@ -85,10 +85,10 @@ it('does not count visitors, whose actions are refused anyway', async () => {
 
 it('counts uploads separately, with a lower limit', async () => {
   await as(await aMember('Olga', 'organizer'))
-  const logo = formOf({ logo: new File(['no picture'], 'logo.png') })
+  const logo = formOf({ revision: '0', name: 'Tea', timeZone: 'UTC', logo: new File(['no picture'], 'logo.png') })
   for (let sent = 0; sent < 60; sent++)
-    expect(await changeLogo(none, logo)).not.toMatchObject({ failure: { kind: 'limited' } })
-  expect(await changeLogo(none, logo)).toMatchObject({ failure: tooMany })
+    expect(await saveSettings(none, logo)).not.toMatchObject({ failure: { kind: 'limited' } })
+  expect(await saveSettings(none, logo)).toMatchObject({ failure: tooMany })
   await leadsTo(writeResource(none, resource('One')))
 })
 

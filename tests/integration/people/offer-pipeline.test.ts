@@ -54,17 +54,6 @@ it('reads offers that an earlier release saved', async () => {
   expect((await seen(ids[1])).emails).toMatchObject([{ text: 'Gladly.', by: 'Ole' }])
 })
 
-it('stays readable for an earlier release', async () => {
-  const id = await anOffer()
-  const stored = async () => (await db().offer.findUniqueOrThrow({ where: { id } })).state
-  const states = []
-  for (const state of offerStates) {
-    valued(await setVolunteerOfferState(olga, { id, state }))
-    states.push(await stored())
-  }
-  expect(states).toEqual(['new', 'answered', 'answered', 'closed', 'closed'])
-})
-
 it('gets several emails, which all organizers see', async () => {
   const id = await anOffer()
   valued(await replyToOfferByEmail(olga, { id, text: 'Gladly. In March?' }))

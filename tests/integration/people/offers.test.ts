@@ -156,22 +156,6 @@ it('gets one of two answers that are sent at once, and shows who answered', asyn
   expect(await outbox('offer-answered')).toHaveLength(1)
 })
 
-it('returns to its earlier state when it is reopened', async () => {
-  const { olga, id } = await aConfirmedOffer()
-  const stateNow = async () => valued(await getOffer(olga, id)).state
-  for (const [state, then] of [
-    ['done', 'done'],
-    ['open', 'new'],
-  ] as const) {
-    valued(await setVolunteerOfferState(olga, { id, state }))
-    expect(await stateNow()).toBe(then)
-  }
-  valued(await replyToOfferByEmail(olga, { id, text: 'Yes.' }))
-  valued(await setVolunteerOfferState(olga, { id, state: 'declined' }))
-  valued(await setVolunteerOfferState(olga, { id, state: 'open' }))
-  expect(await stateNow()).toBe('talking')
-})
-
 it('is listed by state, newest first, in pages', async () => {
   const olga = await aMember('Olga', 'organizer')
   const rows = Array.from({ length: 60 }, (_, at) => ({

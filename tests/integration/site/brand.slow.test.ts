@@ -2,7 +2,7 @@ import sharp from 'sharp'
 import { expect, it } from 'vitest'
 import { eventCard } from '#domains/events/mail-parts/mail'
 import { renderMail } from '#domains/mail/render-html-and-text'
-import { type LogoChange, saveLogo, saveSiteSettings } from '#domains/site/commands'
+import { type LogoChange, saveSiteSettings } from '#domains/site/commands'
 import { resizePictureForStorage } from '#domains/site/pictures/queries'
 import { createPicture } from '#domains/site/pictures/store'
 import { getSite } from '#domains/site/queries'
@@ -29,7 +29,8 @@ const aCover = async (width: number, height: number) =>
 async function brandSite(): Promise<void> {
   const olga = await aMember('Olga', 'organizer')
   valued(await saveSiteSettings(olga, siteSettings.parse(settings)))
-  valued(await saveLogo(olga, await filled(40, 40, '#f0f')))
+  const logo = { bytes: await filled(40, 40, '#f0f'), seen: 0 }
+  valued(await saveSiteSettings(olga, siteSettings.parse({ ...settings, revision: 1 }), logo))
 }
 
 /** How many pixels have about this color. */
@@ -61,6 +62,9 @@ it('saves the logo with the settings, or neither if someone else changed the log
 
   valued(await save(3, 'Four', { bytes: null, seen: 1 }))
   expect(await getSite()).toMatchObject({ name: 'Four', logoVersion: null })
+
+  const logoActs = await db().auditEntry.findMany({ where: { act: { startsWith: 'logo' } }, orderBy: { act: 'desc' } })
+  expect(logoActs).toMatchObject([{ act: 'logo-saved' }, { act: 'logo-removed' }])
 })
 
 it.each([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { removeLogo, saveLogo, saveSiteSettings } from '#domains/site/commands'
+import { saveSiteSettings } from '#domains/site/commands'
 import { getLogo, getSite, getSiteTexts } from '#domains/site/queries'
 import { siteSettings } from '#domains/site/schema'
 import { type Actor, visitor } from '#lib/auth/actor'
@@ -26,6 +26,12 @@ const settings = siteSettings.parse({
 })
 const png = Uint8Array.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 1, 2, 3])
 
+/** Saves the settings with this logo, or without any. `seen` is the logo's version in the form. */
+async function saveWithLogo(bytes: typeof png | null, seen: number) {
+  const { revision } = await getSite()
+  return saveSiteSettings(organizer, { ...settings, revision }, { bytes, seen })
+}
+
 it('works before any settings are saved', async () => {
   expect(await getSite()).toMatchObject({
     name: 'Quorum',
@@ -36,7 +42,7 @@ it('works before any settings are saved', async () => {
   expect((await getSiteTexts()).about).toEqual({ markdown: '', tree: { type: 'root', children: [] } })
   expect((await getSite()).board).toMatchObject({ votesEach: 3, ladder: [300, 180, 120] })
   expect(await getLogo()).toBeNull()
-  expect(await saveLogo(organizer, png)).toMatchObject({ failure: { code: 'no-site' } })
+  expect(await saveWithLogo(png, 0)).toMatchObject({ failure: { code: 'no-site' } })
 })
 
 it('saves the settings', async () => {
@@ -69,8 +75,7 @@ it('is for organizers only', async () => {
   const refused = { failure: { kind: 'forbidden', code: 'organizers-only' } }
   for (const other of [visitor, actor('member')]) {
     expect(await saveSiteSettings(other, settings)).toMatchObject(refused)
-    expect(await saveLogo(other, png)).toMatchObject(refused)
-    expect(await removeLogo(other)).toMatchObject(refused)
+    expect(await saveSiteSettings(other, settings, { bytes: png, seen: 0 })).toMatchObject(refused)
   }
   expect(await db().site.count()).toBe(0)
 })
@@ -84,23 +89,23 @@ it('reports the text that cannot be rendered, and saves none', async () => {
 it('refuses to replace or remove a logo that the organizer has not seen', async () => {
   await saveSiteSettings(organizer, settings)
   const stale = { failure: { code: 'edited-meanwhile' } }
-  expect(await saveLogo(organizer, png, 0)).toMatchObject({ ok: true })
-  expect(await saveLogo(organizer, png, 0)).toMatchObject(stale)
-  expect(await saveLogo(organizer, png, 1)).toMatchObject({ ok: true })
-  expect(await removeLogo(organizer, 1)).toMatchObject(stale)
-  expect(await removeLogo(organizer, 2)).toMatchObject({ ok: true })
-  expect(await saveLogo(organizer, png, 0)).toMatchObject({ ok: true })
+  expect(await saveWithLogo(png, 0)).toMatchObject({ ok: true })
+  expect(await saveWithLogo(png, 0)).toMatchObject(stale)
+  expect(await saveWithLogo(png, 1)).toMatchObject({ ok: true })
+  expect(await saveWithLogo(null, 1)).toMatchObject(stale)
+  expect(await saveWithLogo(null, 2)).toMatchObject({ ok: true })
+  expect(await saveWithLogo(png, 0)).toMatchObject({ ok: true })
 })
 
 it('serves each logo under a versioned URL', async () => {
   await saveSiteSettings(organizer, settings)
-  await saveLogo(organizer, png)
+  await saveWithLogo(png, 0)
   const first = await getLogo()
   expect(first).toMatchObject({ type: 'image/png', version: 1 })
   expect([...(first?.bytes ?? [])]).toEqual([...png])
-  await saveLogo(organizer, png)
+  await saveWithLogo(png, 1)
   expect((await getSite()).logoVersion).toBe(2)
-  await removeLogo(organizer)
+  await saveWithLogo(null, 2)
   expect((await getSite()).logoVersion).toBeNull()
   expect(await getLogo()).toBeNull()
 })

@@ -72,7 +72,7 @@ import { deletePersonAsOrganizer } from '#domains/privacy/commands'
 import { addResource, editResource, removeResource } from '#domains/resources/commands-resources'
 import { createEntry, saveEntry } from '#domains/resources/library/commands-library-pages'
 import { entryBody, resourceBody } from '#domains/resources/library/schema'
-import { removeLogo, saveLogo, saveSiteSettings } from '#domains/site/commands'
+import { saveSiteSettings } from '#domains/site/commands'
 import { siteSettings } from '#domains/site/schema'
 import { createSite } from '#domains/site/store'
 import { createBoardIfMissing } from '#domains/site/store-create-board'
@@ -119,11 +119,6 @@ const anEntry = entryBody.parse({
 })
 
 const settings = siteSettings.parse({ revision: 0, name: 'Coffee', timeZone: 'UTC' })
-const png = new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a])
-
-async function aSite() {
-  await db().site.create({ data: { name: 'Coffee', tagline: '', frequency: '', timeZone: 'UTC' } })
-}
 
 async function pastNotes(status: 'draft' | 'published' = 'draft') {
   const { id } = await anEvent({ startsAt: fromNow(-2 * day), endsAt: fromNow(-day) })
@@ -479,15 +474,6 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   saveSiteSettings: async () => {
     const run = (actor: Actor) => saveSiteSettings(actor, settings)
     return { run, act: 'settings-saved', subjectId: null, again: 'edited-meanwhile' }
-  },
-  saveLogo: async () => {
-    await aSite()
-    return { run: (actor) => saveLogo(actor, png), act: 'logo-saved', subjectId: null, again: 'ok, again' }
-  },
-  removeLogo: async () => {
-    await aSite()
-    valued(await saveLogo(await aMember('Ole', 'organizer'), png))
-    return { run: removeLogo, act: 'logo-removed', subjectId: null, again: 'ok' }
   },
   closeBoardForNotes: async () => {
     const { id } = await anEvent({ startsAt: fromNow(-2 * day), endsAt: fromNow(-day) })

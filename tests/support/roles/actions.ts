@@ -190,7 +190,6 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     send: ({ event: { id } }) => ({ id, reminder: 'week', to: 'off' }),
   },
-  'organize/settings/actions.ts remind': { cells: organizersOnly, send: () => ({ reminder: 'week', to: 'on' }) },
   'organize/events/[id]/announce/actions.ts acceptTopics': {
     cells: organizersOnly,
     send: ({ event: { id } }) => ({ id, topics: '' }),
@@ -361,7 +360,6 @@ export const actionRows: Readonly<Record<string, Row>> = {
       intent: 'publish',
     }),
   },
-  'organize/subscribers/actions.ts remove': { cells: organizersOnly, send: ({ unknown }) => ({ id: unknown }) },
   'organize/people/actions.ts withdraw': {
     cells: organizersOnly,
     send: ({ unknown }) => ({ email: `${unknown}@example.org` }),
@@ -430,6 +428,4 @@ export const actionRows: Readonly<Record<string, Row>> = {
   '(site)/welcome/actions.ts chooseLanguage': { cells: 'invalid' },
   'organize/actions.ts hideChecklist': { cells: organizersOnly },
   'organize/settings/actions.ts saveSettings': { cells: organizersOnly, send: settings },
-  'organize/settings/actions.ts changeLogo': { cells: organizersOnly.replace('done', 'no-logo') },
-  'organize/settings/actions.ts takeLogoAway': { cells: organizersOnly },
 }

@@ -74,7 +74,6 @@ export const pageRows: Readonly<Record<string, Row>> = {
   'organize/events/page.tsx': organizer(organizersOnly, '/organize/events'),
   'organize/settings/page.tsx': organizer(organizersOnly, '/organize/settings'),
   'organize/import/page.tsx': organizer(organizersOnly, '/organize/import'),
-  'organize/subscribers/page.tsx': { cells: '307', at: () => '/organize/subscribers' },
   'organize/people/new/page.tsx': organizer(organizersOnly, '/organize/people/new'),
   'organize/people/page.tsx': organizer(organizersOnly, '/organize/people'),
   'organize/people/[id]/page.tsx': {

@@ -184,7 +184,6 @@ export const unseen: Readonly<Record<string, string>> = {
   '(account)/still-meeting/[token]/page.tsx': 'its link comes when a series falls quiet',
   '(account)/undo-series/[token]/page.tsx': 'its link comes with the booking of a series',
   '(account)/rejoin-series/[token]/page.tsx': 'its link comes when a regular has left',
-  'organize/subscribers/page.tsx': 'it only redirects, which manage-people.slow.spec.ts checks',
   'local/empty/page.tsx': 'the yardstick of the bench: only the frame of the site',
 }
 

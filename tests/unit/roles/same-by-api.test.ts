@@ -51,7 +51,6 @@ const sameByApi: Readonly<Record<string, string | { none: string }>> = {
   'series/[id]/actions.ts publish': 'changeEventStatus publish',
   'series/[id]/actions.ts skip': 'changeSeriesDate skip',
   'series/[id]/actions.ts restore': 'changeSeriesDate restore',
-  'subscribers/actions.ts remove': 'changeSubscribers remove',
 }
 
 const actions = globSync([

@@ -54,9 +54,7 @@ export async function answer(_before: FormState, form: FormData): Promise<FormSt
 
 /** Moves the offer to another state. */
 export async function change(_before: FormState, form: FormData): Promise<FormState> {
-  return runOfferCommand(form, offerChange, setVolunteerOfferState, ({ state }) =>
-    state === 'open' ? state : `offer-${state}`,
-  )
+  return runOfferCommand(form, offerChange, setVolunteerOfferState, ({ state }) => `offer-${state}`)
 }
 
 /** Assigns the offer to an event. */

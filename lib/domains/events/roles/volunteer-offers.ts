@@ -31,15 +31,12 @@ import { removeOfferRows } from './store-with.ts'
 type SeenOffer = { id: string; seenState?: OfferState | undefined; seenEvent?: string | undefined }
 type Plan = { state: OfferState; eventId: string | null }
 
-/** Changes the state of an offer to help or speak. `open` reopens one that is done or declined. Idempotent. */
+/** Changes the state of an offer to help or speak. Idempotent. */
 export async function setVolunteerOfferState(
   actor: Actor,
-  input: SeenOffer & { state: OfferState | 'open' },
+  input: SeenOffer & { state: OfferState },
 ): Promise<Result<null>> {
-  return setPlannedEventOfOffer(actor, input, ({ answer, eventId }) => {
-    const open = answer === null ? 'new' : 'talking'
-    return { state: input.state === 'open' ? open : input.state, eventId }
-  })
+  return setPlannedEventOfOffer(actor, input, ({ eventId }) => ({ state: input.state, eventId }))
 }
 
 /** Marks an offer as planned, with or without an event. Idempotent. */

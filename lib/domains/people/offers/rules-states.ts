@@ -1,6 +1,6 @@
 import { type OfferState, offerStates } from './view.ts'
 
-/** The columns that hold an offer's state. Earlier releases know only `state`, and still read and write it. */
+/** The columns that hold an offer's state. Offers of earlier releases were stored with only `state`. */
 export type StoredState = { state: 'new' | 'answered' | 'closed'; planned: boolean; declined: boolean }
 
 /** The column values for each state. A column that is not listed can have any value. */
@@ -18,10 +18,4 @@ export function offerStateOf(offer: StoredState): OfferState {
     return stored === offer.state && planned === offer.planned && declined === offer.declined
   }
   return offerStates.find(isIn) ?? 'new'
-}
-
-/** Maps a state name from an earlier release to the current one. Bookmarks and open pages may still use old names. */
-export function mapLegacyOfferStateName(word: unknown): unknown {
-  if (word === 'answered') return 'talking'
-  return word === 'closed' ? 'done' : word
 }

@@ -13,7 +13,6 @@ import {
 } from '#lib/text/schemas'
 import { maxRoomCapacity, roomTooLargeMessage } from '#lib/text/text-length'
 import { type LazyText, t, tField, tLater } from '#lib/translation/t'
-import { mapLegacyOfferStateName } from './rules-states.ts'
 import { offerStates } from './view.ts'
 import { offerFilters, talkSides } from './view-forms.ts'
 
@@ -92,16 +91,11 @@ export const offerAnswer = z.object({
 const seen = z.string().max(300).optional()
 const seenState = z.enum(offerStates).optional()
 
-/** A change of an offer's state. A page opened before an upgrade may still send `open`, `closed` or `answered`. */
 export const offerChange = z.object({
   id,
   seenState,
-  state: z.preprocess(
-    mapLegacyOfferStateName,
-    z.enum([...offerStates, 'open'], { error: tLater('Choose where it stands.') }),
-  ),
+  state: z.enum(offerStates, { error: tLater('Choose where it stands.') }),
 })
-
 export const offerPlan = z.object({ id, eventId: optional(id), seenState, seenEvent: seen })
 export const offerPair = z.object({ learnId: id, explainId: id })
 export const offerTopic = z.discriminatedUnion(
@@ -117,7 +111,7 @@ export const offerNoteId = z.object({ id, noteId: id })
 
 /** The query string of the list of offers. Invalid values are ignored. */
 export const offerListQuery = z.object({
-  state: z.preprocess(mapLegacyOfferStateName, z.enum(offerStates).catch('new')),
+  state: z.enum(offerStates).catch('new'),
   page: pageNumber,
   kind: z.enum(offerFilters).catch('all'),
   /** These filters apply only to offered rooms: the number of people, the month (YYYY-MM), and step-free access. */
