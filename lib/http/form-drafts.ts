@@ -7,7 +7,7 @@ import { minuteMs } from '#lib/time/lengths'
 /** The values of a form, and why it was rejected. Without a failure, it was accepted, and its sender opens it again. */
 export type Draft = { values: Record<string, string>; failure: Failure | null }
 
-/** Marks an accepted form, in place of a failure. The value is what 0.13.0 and earlier stored. */
+/** Marks an accepted form, in place of a failure. Stored drafts have this code, though it no longer fits. */
 const acceptedMark = { code: 'wrong-address' }
 
 /**
@@ -108,8 +108,8 @@ export async function readCookielessDraft(form: string, id: string | string[] | 
   return { values: row.values as Draft['values'], failure }
 }
 
-/** Null for an accepted form. It is stored as a string, because jsonb loses the order of the fields. Older rows hold an object. */
+/** Null for an accepted form. It is stored as a string, because jsonb loses the order of the fields. */
 function parseStoredFailure(stored: unknown): (Failure & { cookieless?: true }) | null {
-  const failure = (typeof stored === 'string' ? JSON.parse(stored) : stored) as Failure
+  const failure = JSON.parse(stored as string) as Failure
   return failure.code === acceptedMark.code ? null : failure
 }

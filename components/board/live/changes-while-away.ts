@@ -14,8 +14,8 @@ const maxLines = 3
 export type SeenView = Pick<BoardView, 'phase' | 'cancelled'> & {
   topics: readonly (Pick<TopicView, 'id' | 'status'> & { merged?: readonly { id: Id }[] })[]
   lines: readonly { id: Id }[]
-  /** The moderator log entries. They are missing in data that older releases stored. */
-  acts?: readonly Pick<ActView, 'id' | 'kind'>[]
+  /** The moderator log entries. */
+  acts: readonly Pick<ActView, 'id' | 'kind'>[]
 }
 
 export type LastSeen = { view: SeenView; at: number }
@@ -53,10 +53,8 @@ function describePhaseChange(before: SeenView, after: BoardView): MissedLine | n
 
 /** Whether votes were reset between two versions of the log, and not restored by Undo. */
 export function votesWereReset(before: SeenView['acts'], after: readonly ActView[]): boolean {
-  const known = new Set(before?.map(({ id }) => id))
-  return (
-    before !== undefined && after.some(({ id, kind, undone }) => kind === 'fresh-ballots' && !undone && !known.has(id))
-  )
+  const known = new Set(before.map(({ id }) => id))
+  return after.some(({ id, kind, undone }) => kind === 'fresh-ballots' && !undone && !known.has(id))
 }
 
 function describeVoteReset(before: SeenView, { acts, voting, settings, topics }: BoardView): MissedLine | null {

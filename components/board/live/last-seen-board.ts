@@ -38,7 +38,7 @@ export function createLastSeenBoardStore(gap: DisconnectionTracker, { boardId, w
 
 const idOf = ({ id }: { id: Id }) => ({ id })
 
-function idsAndStatusesOf({ phase, cancelled, topics, lines, acts = [] }: SeenView): SeenView {
+function idsAndStatusesOf({ phase, cancelled, topics, lines, acts }: SeenView): SeenView {
   return {
     phase,
     cancelled,
@@ -48,11 +48,11 @@ function idsAndStatusesOf({ phase, cancelled, topics, lines, acts = [] }: SeenVi
   }
 }
 
-/** Parses the stored last-seen state. Null if there is none, or if another release stored it in a different shape. */
+/** Parses the stored last-seen state. Null if there is none, or if it has another shape. */
 function parseLastSeenBoard(stored: string | null): LastSeen | null {
   try {
     const { at, view } = JSON.parse(stored ?? '')
-    return typeof at === 'number' && Array.isArray(view.topics) && Array.isArray(view.lines) ? { at, view } : null
+    return typeof at === 'number' && [view.topics, view.lines, view.acts].every(Array.isArray) ? { at, view } : null
   } catch {
     return null
   }

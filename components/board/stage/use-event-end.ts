@@ -4,7 +4,6 @@ import { useCallback, useRef, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Instant, Meeting } from '#domains/board/model/state'
 import { estimateTopicsFittingInTime, type TopicsThatFit } from '#domains/board/view/topic-time-estimates'
-import type { ZoneOffsets } from '#lib/time/local-time'
 
 const tickMs = 1_000
 
@@ -39,7 +38,7 @@ export function useTopicsThatFitBeforeEnd(until: Instant | null): TopicsThatFit 
   )
 }
 
-export type MeetingEnd = Pick<Meeting, 'endsAt' | 'hasTime' | 'timeZone'> & { slug: string; offsets: ZoneOffsets }
+export type MeetingEnd = Pick<Meeting, 'endsAt' | 'hasTime' | 'timeZone' | 'offsets'> & { slug: string }
 
 /** The event with its latest title and time: an organizer may change them while the board is open. */
 export function useLiveEvent<E extends Meeting>(event: E): E {

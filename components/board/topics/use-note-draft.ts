@@ -1,5 +1,4 @@
 import { useEffect } from 'react'
-import { noteKindLabels } from '#components/board/parts/labels-and-formatting.ts'
 import { useDraftKey } from '#components/board/parts/use-draft.ts'
 import { readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import type { LineKind } from '#domains/board/model/state'
@@ -12,20 +11,11 @@ export function useNoteDraft(key: string | null, onRestored: (draft: LineDraft) 
   const name = useDraftKey(key)
   useEffect(() => {
     const stored = name === null ? null : readTabDraft(name)
-    if (stored) onRestored(parseNoteDraft(stored))
+    if (stored) onRestored(JSON.parse(stored))
   }, [name, onRestored])
   return (draft) => {
     if (name !== null) storeTabDraft(name, draft.text === '' ? '' : JSON.stringify(draft))
   }
-}
-
-/** Parses a stored draft. Also accepts plain text, which earlier releases stored. */
-export function parseNoteDraft(stored: string): LineDraft {
-  try {
-    const draft = JSON.parse(stored)
-    if (Object.hasOwn(noteKindLabels(), draft.kind) && typeof draft.text === 'string') return draft
-  } catch {}
-  return { kind: 'note', text: stored }
 }
 
 // Not translated: a key. `id` is the board's for the field beside the current topic, and else the topic's.

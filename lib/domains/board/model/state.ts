@@ -179,12 +179,12 @@ export type Meeting = {
   title: string
   startsAt: string
   endsAt: string
-  /** `Event.overAt`. Missing on the practice board, and from a server of an earlier release. */
+  /** `Event.overAt`. Missing on the practice board. */
   overAt?: string
   hasTime: boolean
   timeZone: string
-  /** The zone's offsets around the meeting. Missing from a server of an earlier release. */
-  offsets?: ZoneOffsets
+  /** The zone's offsets around the meeting. */
+  offsets: ZoneOffsets
   /** The meeting's notes are published. */
   hasNotes?: boolean
   /** Whether pages may promise the notes. prisma/sql/notes-coming.sql decides. */

@@ -52,7 +52,7 @@ export type StoredBoardRow = {
   status: EventStatus
   now: Instant
   joinCode: string | null
-  meeting: Meeting
+  meeting: Omit<Meeting, 'offsets'>
   revision: number
   topics: Topic[]
   votes: [participantId: Id, topicId: Id, votes: number][]

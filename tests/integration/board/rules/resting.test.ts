@@ -72,7 +72,14 @@ it('stays open to organizers, and to the moderators whom they choose', async () 
 it('begins to rest on a page that is open', async () => {
   const view = accepted(await getBoard(stranger, await aBoard()))
   const endsAt = new Date(0).toISOString()
-  const meeting = { title: 'Tea', startsAt: endsAt, endsAt, timeZone: 'UTC', hasTime: true }
+  const meeting = {
+    title: 'Tea',
+    startsAt: endsAt,
+    endsAt,
+    timeZone: 'UTC',
+    offsets: { firstMs: 0, changes: [] },
+    hasTime: true,
+  }
   const viewer = { member: null, moderator: false, going: false }
   let now = day - 1
   const store = createBoardStore({ view, me: null, present: 0, meeting }, viewer, () => now)

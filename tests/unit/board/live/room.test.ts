@@ -183,7 +183,7 @@ describe('the pulse', () => {
   const pulses = (sent: string) =>
     [...sent.matchAll(/event: pulse\ndata: (.*)/g)].map((found) => JSON.parse(found[1] ?? '').nextMs)
   const meeting = {
-    ...{ title: 'Coffee', hasTime: true, timeZone: 'UTC' },
+    ...{ title: 'Coffee', hasTime: true, timeZone: 'UTC', offsets: { firstMs: 0, changes: [] } },
     ...{ startsAt: new Date(noon).toISOString(), endsAt: new Date(noon + minutes(60)).toISOString() },
   }
 

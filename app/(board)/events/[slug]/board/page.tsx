@@ -105,7 +105,20 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const logoUrl = site.logoVersion === null ? null : paths.logo(site.logoVersion)
   const { slug, title, startsAt, endsAt, overAt, timeZone, hasTime, hasNotes, notesAreComing, mode } = event
   const isDraft = !isPublicEvent(event)
-  const meeting = { title, startsAt, endsAt, overAt, timeZone, hasTime, hasNotes, notesAreComing, mode, isDraft }
+  const offsets = offsetsAround([new Date(startsAt)], timeZone)
+  const meeting = {
+    title,
+    startsAt,
+    endsAt,
+    overAt,
+    offsets,
+    timeZone,
+    hasTime,
+    hasNotes,
+    notesAreComing,
+    mode,
+    isDraft,
+  }
   return (
     <Board
       first={{ boardId: event.id, now, present, inRoom, here, viewer, view, me, meeting }}
@@ -113,7 +126,6 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         id: event.id,
         slug,
         ...meeting,
-        offsets: offsetsAround([new Date(startsAt)], timeZone),
         ...whatIsNext,
         logoUrl,
         seatOffer: event.rsvpsClosed ? null : seatOfferLabel(event),

@@ -224,7 +224,14 @@ describe('the title and the favicon', () => {
 /** Moves the tab's event to the next day. */
 function postpone({ store }: ReturnType<typeof aTab>): void {
   const inHours = (hours: number) => new Date(noon + minutes(60 * hours)).toISOString()
-  const meeting = { title: 'Tea', startsAt: inHours(24), endsAt: inHours(25), hasTime: true, timeZone: 'UTC' }
+  const meeting = {
+    title: 'Tea',
+    startsAt: inHours(24),
+    endsAt: inHours(25),
+    hasTime: true,
+    timeZone: 'UTC',
+    offsets: { firstMs: 0, changes: [] },
+  }
   store.setPresence({ present: 3, away: false, meeting })
 }
 
@@ -388,7 +395,14 @@ it.each([
   ['closed', 30, false],
 ] as const)('a board in the stage %s, %i minutes into its hour, is a meeting: %s', (stage, minute, underway) => {
   const [startsAt, endsAt] = [new Date(noon).toISOString(), new Date(noon + minutes(60)).toISOString()]
-  const meeting = { title: 'Tea', startsAt, endsAt, hasTime: true, timeZone: 'UTC' }
+  const meeting = {
+    title: 'Tea',
+    startsAt,
+    endsAt,
+    hasTime: true,
+    timeZone: 'UTC',
+    offsets: { firstMs: 0, changes: [] },
+  }
   expect(
     isMeetingUnderway(
       { stage, phase: stage === 'running' ? 'discussing' : 'collecting' },

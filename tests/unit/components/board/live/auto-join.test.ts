@@ -55,7 +55,13 @@ it('joins once, with the first letter of a topic, but not by viewing', async () 
 
 it("joins viewers during the event's time, even before a phase is opened", async () => {
   const minutes = (count: number) => new Date(noon + count * 60_000).toISOString()
-  const event = { title: 'May', hasTime: true, timeZone: 'UTC', endsAt: minutes(60) }
+  const event = {
+    title: 'May',
+    hasTime: true,
+    timeZone: 'UTC',
+    offsets: { firstMs: 0, changes: [] },
+    endsAt: minutes(60),
+  }
   const early = aPage([{ ok: true }])
   early.store.setPresence({ present: 0, away: false, meeting: { ...event, startsAt: minutes(16) } })
   await early.join()
@@ -89,7 +95,7 @@ describe('taking part', () => {
     const board = aBoard()
     const page = { now: noon, answer: { ok: true } as Outcome, sent: [] as string[], bodies: [] as object[] }
     const meetingIn = (minutes: number) => ({
-      ...{ title: 'May', hasTime, timeZone: 'UTC' },
+      ...{ title: 'May', hasTime, timeZone: 'UTC', offsets: { firstMs: 0, changes: [] } },
       startsAt: new Date(noon + minutes * minute).toISOString(),
       endsAt: new Date(noon + (minutes + 60) * minute).toISOString(),
     })

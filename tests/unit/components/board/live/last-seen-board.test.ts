@@ -88,12 +88,14 @@ it('summarizes nothing after a simple reload, for another person, or on another 
   expect([...reloaded.told, ...somebody.told, ...elsewhere.told]).toEqual([])
 })
 
-it('stores no texts, and ignores what another version stored', () => {
+it('stores no texts, and ignores stored data of another shape', () => {
   aPage()
   hide()
   const [[key, kept] = ['', '']] = items
   expect(kept).not.toContain('Tea')
-  for (const odd of ['', '{', 'null', '{"at":1}', '{"at":"1","view":{"topics":[],"lines":[]}}']) {
+  const withTextAsTime = '{"at":"1","view":{"topics":[],"lines":[],"acts":[]}}'
+  const withoutLog = '{"at":1,"view":{"topics":[],"lines":[]}}'
+  for (const odd of ['', '{', 'null', '{"at":1}', withTextAsTime, withoutLog]) {
     items.set(key, odd)
     clock += 60_000
     const { gap, told } = aPage()

@@ -344,7 +344,7 @@ it('keeps unsent commands of a member who has not joined yet for that person onl
   await expect.poll(() => page.store.get().stuck).toBe(true)
   stop()
   expect([left('another-ana'), left('person-ana'), left('person-ana', 'ana')]).toEqual([[], ['propose'], ['propose']])
-  // Stored by a page of the previous release, which only knew the participant's id.
+  // Stored before Ana signed in, when the page only knew the participant's id.
   items.set('board board ana', items.get('board board person-ana') ?? '')
   items.delete('board board person-ana')
   expect([left('another-ana'), left('person-ana', 'ana')]).toEqual([[], ['propose']])

@@ -11,7 +11,14 @@ type Scene = { startsIn?: number; viewer?: Partial<Viewer>; view?: Partial<Board
 /** A visitor's page, by default two weeks before the event. */
 function stateOf({ startsIn = 14 * dayMs, viewer, view }: Scene): BoardState {
   const [startsAt, endsAt] = [new Date(noon + startsIn).toISOString(), new Date(noon + startsIn + hourMs).toISOString()]
-  const meeting = { title: 'Tea', startsAt, endsAt, timeZone: 'UTC', hasTime: true }
+  const meeting = {
+    title: 'Tea',
+    startsAt,
+    endsAt,
+    timeZone: 'UTC',
+    offsets: { firstMs: 0, changes: [] },
+    hasTime: true,
+  }
   const first = { view: { ...viewBoard(withTopics(), 'public'), ...view }, me: null, present: 1, meeting }
 
   return createBoardStore(first, { member: null, going: false, moderator: false, ...viewer }, () => noon).get()

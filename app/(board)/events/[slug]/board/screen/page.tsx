@@ -44,17 +44,13 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
   const viewer = { member: null, moderator: false, going: false }
   const address = shareableSiteUrl(env()) + (joinCode ? paths.joinBoard(joinCode) : paths.board(event.slug))
   const { slug, title, startsAt, endsAt, overAt, hasTime, timeZone, hasNotes, notesAreComing, mode } = event
-  const meeting = { title, startsAt, endsAt, overAt, hasTime, timeZone, hasNotes, notesAreComing, mode }
+  const offsets = offsetsAround([new Date(startsAt)], timeZone)
+  const meeting = { title, startsAt, endsAt, overAt, offsets, hasTime, timeZone, hasNotes, notesAreComing, mode }
   const { next = null } = await loadNextForBoard(visitor, null, event, (await currentSite()).hourCycle)
   return (
     <WallScreen
       first={{ boardId: event.id, now, present, inRoom, viewer, view, me: null, meeting, publicly: true }}
-      event={{
-        slug,
-        ...meeting,
-        offsets: offsetsAround([new Date(startsAt)], timeZone),
-        next,
-      }}
+      event={{ slug, ...meeting, next }}
       address={address}
       table={Number(table) || undefined}
     />
