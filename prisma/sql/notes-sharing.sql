@@ -1,5 +1,5 @@
 -- Publishing ends sharing, so that unpublishing doesn't bring an old link back. So does Start over, after which the draft follows
--- the board again. Releases that don't know of sharing do both.
+-- the board again.
 CREATE FUNCTION end_notes_sharing() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   NEW."sharedAt" := NULL;

@@ -75,10 +75,7 @@ export type MailPayloads = {
   'invitation-changed': Omit<MailPayloads['role-news'], 'note'>
   /** Combines the emails to one person about a change that affects several events. */
   'series-changed': { parts: MailPart[] }
-  /**
-   * One person's calendar invites after new zone rules, as parts that are `corrected`. It is a kind of its own so that
-   * 0.12.0, which would write the wrong hour, can't send it during an upgrade.
-   */
+  /** One person's calendar invites after new zone rules, as parts that are `corrected`. */
   'time-corrected': { parts: MailPart[] }
   /** Tells someone that a link of theirs made them a regular, and lets them undo it. */
   'series-booked': { seriesId: string; personId: string; bookedAt: string }
@@ -125,10 +122,7 @@ export type MailPayloads = {
   'moderator-deleted': { eventIds: string[] }
   'event-role-assigned': { eventId: string; role: EventRole }
   'event-role-removed': { eventId: string; role: EventRole }
-  /**
-   * Tells organizers which roles a member claimed or gave up. With `stillModerates`, a moderator can't come and keeps the
-   * role. That is no value of `change`, which 0.12.0 would read as a claim.
-   */
+  /** Tells organizers which roles a member claimed or gave up. With `stillModerates`, a moderator can't come and keeps the role. */
   'event-roles-changed': { eventId: string; roles: EventRole[]; change: 'claimed' | 'returned'; stillModerates?: true }
   /** Tells organizers about a health check that keeps failing. */
   'site-problem': { check: string }

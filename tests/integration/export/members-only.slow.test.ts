@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs'
-import { unzipSync, zipSync } from 'fflate'
+import { zipSync } from 'fflate'
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest'
-import { z } from 'zod'
 import { importFile } from '#domains/import/run/commands'
 import type { ImportOptions } from '#domains/import/schema'
 import { seedEmptySite, seedSample } from '#domains/sample/seed'
@@ -64,14 +62,10 @@ describe('the export of a site for members only', () => {
     expect(String(files.get('README.txt'))).not.toMatch(/public\/|web server/)
   })
 
-  it('has the setting, in a version that 0.6.0 refuses', async () => {
+  it('has the setting, in version 2 of the format', async () => {
     const files = await theirExport()
-    // All that 0.6.0 reads before it refuses a version above its own, which is that of its exports.
-    const manifestOf060 = z.object({ format: z.literal('quorum-export'), version: z.int() })
-    const released = unzipSync(readFileSync('tests/fixtures/releases/0.6.0.export.zip'))
-    const own = manifestOf060.parse(JSON.parse(Buffer.from(released['private/quorum.json'] ?? '').toString()))
 
-    expect([own.version, manifestOf060.parse(jsonOf(files, 'quorum')).version]).toEqual([1, 2])
+    expect(jsonOf(files, 'quorum')).toMatchObject({ format: 'quorum-export', version: 2 })
     expect(jsonOf(files, 'site')).toMatchObject(theirSettings)
   })
 

@@ -16,7 +16,7 @@ const typed = {
   mode: 'online',
 }
 
-it('reads a blank field as none, and keeps what an older program does not know', () => {
+it('reads a blank field as none, and keeps what a request leaves out', () => {
   const saved = mergeSettings(eventBody.parse({ ...typed, wantedHosts: '2', wantedSpeakers: '1' }))
   expect(saved).toMatchObject({ ...noneWanted, wantedHosts: 2, wantedSpeakers: 1 })
   expect(mergeSettings(eventBody.parse({ ...typed, wantedHosts: '' }), saved)).toMatchObject({

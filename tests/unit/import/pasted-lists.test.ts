@@ -176,12 +176,9 @@ it.each([
   [`Email,Stay in touch\n${a},Sign me up\n${b},\n${c},Sign me up`, '? ? ?', '? in ?'],
   [`Name,Email\nAna,${a},no\nBo,${b}`, '? in', '? in'],
   [`Email,Remarks\n${a},vegan\n${b},`, '? in', '? in'],
-])(
-  'makes no one wait for a program who didn’t in release 0.14.0, but asks in the form, in %j',
-  async (text, inForm, forProgram) => {
-    expect([await statuses(text, form), await statuses(text)]).toEqual([inForm, forProgram])
-  },
-)
+])('asks in the form about words that make no one wait for a program, in %j', async (text, inForm, forProgram) => {
+  expect([await statuses(text, form), await statuses(text)]).toEqual([inForm, forProgram])
+})
 
 it.each([
   `1. Ana Lima, ${a}\n2. Bo Berg, ${b}`,
@@ -256,7 +253,7 @@ it('reads a numbered list as a table if `meanings` name one of its cells', async
   expect(await statuses(`1. Ana, ${a}\n2. Bo, ${b}, tea, gone`, { ...form, meanings })).toBe('in out')
 })
 
-it('keeps to `meanings` that were written for the headings of release 0.14.0', async () => {
+it('applies a program’s `meanings` to the guessed headings', async () => {
   const text = `${a}\n\nFormer members\n${b}\n\nCurrent members\n${c}`
   const table = `Name,Email\nAna,${a}\nDeleted User,\nBo,${b}`
 

@@ -62,7 +62,7 @@ describe('the address of a list', () => {
     expect(read(paths.resources('problem', wish))).toEqual({ kind: 'problem', ...wish })
   })
 
-  it('is read as earlier releases wrote it', () => {
+  it('is read with a search and a known kind', () => {
     expect(read('/resources?kind=paper&q=raft')).toEqual({ kind: 'paper', q: 'raft', page: 1 })
     expect(read('/resources?kind=spoon')).toBeNull()
   })

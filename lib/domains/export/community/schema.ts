@@ -25,8 +25,8 @@ import { tLater } from '#lib/translation/t'
 
 export const exportFormat = 'quorum-export'
 /**
- * Raise a version if an earlier release would misread the files, as 0.6.0 would publish a site for members only. New
- * fields need a default, for older exports.
+ * Raise a version if a site that doesn't know a new field would misread the files, for example by publishing a site for
+ * members only. New fields need a default, for older exports.
  */
 export const formatVersions = { public: 1, members: 2 } as const satisfies Record<SiteAccess, number>
 export const manifestFile = 'quorum.json'
@@ -275,7 +275,7 @@ export const recordSchemas = {
     email,
     announced: flag,
     declinedAt: instant.nullable(),
-    /** Always false, and not imported. 0.15.0 refuses an export without it. Remove it with its column. */
+    /** Always false, and not imported. The previous release refuses an export without it. Remove it with its column. */
     gotNotes: flag.optional(),
   }),
   'walk-ins': z.object({ id, eventId: id, name: shortText, cameAt: instant }),

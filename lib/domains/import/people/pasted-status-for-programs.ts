@@ -4,8 +4,8 @@ import { labelOf } from './rules-pasted-lines.ts'
 type InLine = { hasName: boolean; hasOneAddress: boolean; isLast: boolean }
 
 /**
- * The parts of a line in which “maybe” or “waitlist” counts for the API and the command. Earlier releases read a
- * status only here, so reading one elsewhere would leave out people whom a program expects.
+ * The parts of a line in which “maybe” or “waitlist” counts for the API and the command. They can't ask what
+ * words mean, so reading a status elsewhere would leave out people whom a program expects.
  */
 export function textsThatCountForPrograms(
   { before, address, after }: WrittenPerson,

@@ -4,8 +4,8 @@ import { maySayNo } from './rules-status-in-words.ts'
 import { addressesIn, isNameOf, isWrittenLikeName, partsOf } from './rules-words.ts'
 
 /**
- * How release 0.14.0 guessed that a line is a heading. It is kept so that programs still get everyone whom that release
- * imported, and so that their `meanings` find its headings. Don't improve it.
+ * Guesses whether a line is a heading, for the API and the command. This decides whom a program imports, and which
+ * headings its `meanings` find, so don't improve it.
  */
 export function isGuessedHeading({ text, isCell }: ListLine, place: Place): boolean {
   const { isBelowHeading, isAfterGap, heading, next } = place

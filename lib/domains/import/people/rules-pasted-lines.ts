@@ -84,7 +84,7 @@ export function isAboutPerson(person: string, text: string): boolean {
   return isStatus === true || (no === 'no' && isOrMaySayNo(text.slice(label.length)))
 }
 
-/** Earlier releases read only the first line below a person, and after a label only a no. */
+/** For programs, only the first line below a person counts, and after a label only a no. */
 function countsForPrograms(above: string, text: string): boolean {
   return mayBeAddress(above) && (isSetOff(above, text) || maySayNo(text.slice(labelOf(text).length)))
 }

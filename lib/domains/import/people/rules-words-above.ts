@@ -20,7 +20,7 @@ type List = {
   headingAbove: ReadonlyMap<number, string>
   /** The words that may say no at the top of a line's paragraph. */
   paragraphs: ReadonlyMap<number, string>
-  /** As `headingAbove`, but as release 0.14.0 read the list, and with the lines that `meanings` names as headings. */
+  /** As `headingAbove`, but as it is guessed for programs, and with the lines that `meanings` names as headings. */
   guessed: ReadonlyMap<number, string>
   decisions: readonly StatusDecision[]
 }
@@ -84,7 +84,7 @@ function readerForForm({ lines, headingAbove, paragraphs, guessed, decisions }: 
   }
 }
 
-/** A program loses no one whom release 0.14.0 imported, and no one to a title in free words. */
+/** A program loses no one whom the guessed headings let in, and no one to a title in free words. */
 function readerForPrograms({
   lines,
   headingAbove,

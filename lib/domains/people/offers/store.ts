@@ -124,7 +124,7 @@ export async function readOffer(id: string): Promise<OfferView | null> {
 type PlannedEvent = Pick<Event, 'id' | 'title' | 'startsAt' | 'timeZone' | 'status'>
 const toEvent = ({ status, ...event }: PlannedEvent) => ({ ...event, canceled: status === 'cancelled' })
 
-/** The offer's first email, if any. It is stored in the offer's own row, where earlier releases expect it. */
+/** The offer's first email, if any. It is stored in the offer's own row, and later ones in `OfferMessage`. */
 async function readFirstEmailToOfferAuthor({ id, answer, answeredAt, answeredById }: Offer): Promise<OfferMessage[]> {
   if (answer === null || !answeredAt) return []
   const by = answeredById && (await db().person.findUnique({ where: { id: answeredById }, select: { name: true } }))
