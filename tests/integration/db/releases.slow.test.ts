@@ -188,8 +188,8 @@ function withoutOutdatedInstants(event: Record<string, unknown>) {
   return Object.fromEntries(Object.entries(event).filter(([field]) => !corrected.includes(field)))
 }
 
-/** Only 0.6.0 used this flag. The upgrade turns it into a request for the notes. */
-const withoutGotNotes = ({ gotNotes: _unused, ...invitation }: Record<string, unknown>) => invitation
+/** Only 0.6.0 used this flag, and today's exports always have false. */
+const withoutGotNotes = (invitation: object) => ({ ...invitation, gotNotes: false })
 
 /** Today's export has each record of a release's export, with each of its fields. It only withholds more under the rule. */
 async function expectRecordsOf(release: string, count: number, organizer: { email: string }) {
