@@ -22,5 +22,5 @@ export async function requestSignInEmail(email: string, to: string): Promise<Ema
 
 /** `name` is needed only if the site has none for the address. */
 export function sendSignInCode(attempt: { request: Id; code: string; name?: string }): Promise<Outcome> {
-  return awaitRequestOutcome(postJson(paths.api.signInCode(), { ...attempt, requireName: true }))
+  return awaitRequestOutcome(postJson(paths.api.signInCode(), attempt))
 }

@@ -163,13 +163,10 @@ export type SignedIn = { sessionId: string; email: string; to: string }
 /** The page of a sign-in link, for someone who has proven their address but must still give a name. */
 type NamePage = { link: string }
 
-/** Without `requireName`, an existing account may stay nameless, as programs expect. */
-type Naming = { name?: string | undefined; requireName?: boolean | undefined }
-
-type CodeAttempt = { request: string; code: string } & Naming
+type CodeAttempt = { request: string; code: string; name?: string | undefined }
 
 export function signInByCode(attempt: CodeAttempt, browser: string, userAgent: string): Promise<Result<SignedIn>> {
-  return withRightCode(attempt, browser, (tx, request, now) => finishSignIn(tx, request, attempt, userAgent, now))
+  return withRightCode(attempt, browser, (tx, request, now) => finishSignIn(tx, request, attempt.name, userAgent, now))
 }
 
 /** Like `signInByCode`, but a missing name leads to the link of the same email, so that the code is typed only once. */
@@ -179,7 +176,7 @@ export function signInByCodeForm(
   userAgent: string,
 ): Promise<Result<SignedIn | NamePage>> {
   return withRightCode<SignedIn | NamePage>(attempt, browser, async (tx, request, now) => {
-    const done = await finishSignIn(tx, request, { ...attempt, requireName: true }, userAgent, now)
+    const done = await finishSignIn(tx, request, attempt.name, userAgent, now)
     return isNameNeeded(done) ? ok(namePageOf(request)) : done
   })
 }
@@ -226,7 +223,10 @@ async function isSentCodeOf(tx: Tx, { id, email }: SignInRequest, code: string):
  * Signs in with the link from an email, after the button on its page was pressed (rule 5 in docs/architecture.md). A
  * link works once.
  */
-export async function signInByLink(attempt: { token: string } & Naming, userAgent: string): Promise<Result<SignedIn>> {
+export async function signInByLink(
+  attempt: { token: string; name?: string | undefined },
+  userAgent: string,
+): Promise<Result<SignedIn>> {
   const token = readToken(attempt.token)
   if (!token) return signInRequestEndedError()
   return transaction(async (tx) => {
@@ -234,7 +234,7 @@ export async function signInByLink(attempt: { token: string } & Naming, userAgen
     const now = await readDatabaseTime(tx)
     if (!request || !isSignInRequestOpen(request, now)) return signInRequestEndedError()
     if (checkToken(token, signInTokenScope(request), now) !== 'good') return signInRequestEndedError()
-    return finishSignIn(tx, request, attempt, userAgent, now)
+    return finishSignIn(tx, request, attempt.name, userAgent, now)
   })
 }
 
@@ -253,7 +253,7 @@ export async function signInByProvider(
 
     const now = await readDatabaseTime(tx)
     const returnTo = to ?? null
-    const begun = await beginSession(tx, { email, returnTo }, { requireName: true }, userAgent, now)
+    const begun = await beginSession(tx, { email, returnTo }, undefined, userAgent, now)
     if (!isNameNeeded(begun)) return begun
 
     const expiresAt = new Date(now.getTime() + signInMinutes * minuteMs)
@@ -277,14 +277,14 @@ export async function signInLocally(role: 'organizer' | 'member', userAgent: str
 async function finishSignIn(
   tx: Tx,
   request: Pick<SignInRequest, 'id' | 'email' | 'returnTo' | 'createdAt'>,
-  naming: Naming,
+  typedName: string | undefined,
   userAgent: string,
   now: Date,
 ): Promise<Result<SignedIn>> {
   const admitted = await checkMayJoin(tx, request.email)
   if (!admitted.ok) return admitted
 
-  const begun = await beginSession(tx, request, naming, userAgent, now)
+  const begun = await beginSession(tx, request, typedName, userAgent, now)
   if (!begun.ok) return begun
 
   // The link that follows a provider's sign-in came in no email, so it says nothing about the mailbox.
@@ -300,11 +300,11 @@ async function finishSignIn(
 async function beginSession(
   tx: Tx,
   { email, returnTo }: Pick<SignInRequest, 'email' | 'returnTo'>,
-  naming: Naming,
+  typedName: string | undefined,
   userAgent: string,
   now: Date,
 ): Promise<Result<SignedIn>> {
-  const person = await ensureAccount(tx, email, naming)
+  const person = await ensureAccount(tx, email, typedName)
   if (!person) return nameRequiredError()
   if (person.removedAt) return fail('forbidden', 'removed', t('This email address can no longer sign in.'))
 
@@ -314,12 +314,16 @@ async function beginSession(
 }
 
 /** The locked account of an address. A new or nameless one gets the typed or imported name. Null if it needs one. */
-async function ensureAccount(tx: Tx, email: string, naming: Naming): Promise<Pick<Person, 'id' | 'removedAt'> | null> {
+async function ensureAccount(
+  tx: Tx,
+  email: string,
+  typedName: string | undefined,
+): Promise<Pick<Person, 'id' | 'removedAt'> | null> {
   const known = await store.lockExistingPerson(tx, email)
   if (known?.name || known?.removedAt) return known
 
-  const name = naming.name || (await store.findImportedName(tx, email))
-  if (!name) return naming.requireName ? null : known
+  const name = typedName || (await store.findImportedName(tx, email))
+  if (!name) return null
 
   const { person } = await store.lockOrCreatePersonByEmail(tx, email, name)
   if (!person.name) await store.savePersonNameAndTimeZone(tx, person.id, { name })

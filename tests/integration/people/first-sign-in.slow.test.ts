@@ -135,13 +135,14 @@ it('refuses a blocked account before asking for its name', async () => {
 it.each([
   ['code', codeRoute],
   ['link', linkRoute],
-])('needs a name in JSON with a %s only for a new account, or with requireName', async (_what, route) => {
+])('needs a name in JSON with a %s for a new account, and for one without a name', async (_what, route) => {
   const attempt = await askForEmail()
   expect(await sendJson(route, attempt)).toBe('name-needed')
 
   await anAccount('')
-  expect(await sendJson(route, { ...attempt, requireName: true })).toBe('name-needed')
-  expect(await sendJson(route, attempt)).toBe('ok')
+  expect(await sendJson(route, attempt)).toBe('name-needed')
+  expect(await sendJson(route, { ...attempt, name: 'Ana', requireName: true })).toBe('ok')
+  expect(await db().person.findMany()).toMatchObject([{ name: 'Ana' }])
 })
 
 it('prefers a typed name to an imported one', async () => {

@@ -4,7 +4,6 @@ import { signInByLink } from '#domains/people/commands'
 import { sessionCookie } from '#lib/auth/session'
 import { knownBrowserCookie } from '#lib/auth/signed-in-before-cookie'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { bodyKind } from '#lib/http/handler/read-request-body'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
@@ -16,8 +15,7 @@ export const POST = handleForm(
     neverStore: ['token'],
   },
   async ({ body, request }) => {
-    const requireName = bodyKind(request) === 'form' || body.requireName
-    const done = await signInByLink({ ...body, requireName }, request.headers.get('user-agent') ?? '')
+    const done = await signInByLink(body, request.headers.get('user-agent') ?? '')
     if (!done.ok) return done
     const { to, sessionId, email } = done.value
     await acceptModeratorInvitations(email)

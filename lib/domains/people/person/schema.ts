@@ -22,14 +22,8 @@ export const returnPath = optional(
 export const signInBody = z.object({ email: emailAddress, to: returnPath })
 
 const newPersonName = optional(personName).describe(
-  'The name that other people see. Only needed if the person has no account yet, and no import has named them.',
+  'The name that other people see. Only needed if the site has none for the address, from an account or an import.',
 )
-
-const requireName = z
-  .boolean()
-  .optional()
-  .catch(undefined)
-  .describe('If true, an account without a name also gets `name-needed`. HTML forms always require a name.')
 
 export const emailedCode = z
   .string({ error: tLater('The code is missing.') })
@@ -40,10 +34,9 @@ export const signInCodeBody = z.object({
   request: id.describe('The id that was returned when the sign-in email was requested.'),
   code: emailedCode.describe('The six-digit code from the sign-in email. Spaces are ignored.'),
   name: newPersonName,
-  requireName,
 })
 
-export const signInLinkBody = z.object({ token: linkToken, name: newPersonName, requireName })
+export const signInLinkBody = z.object({ token: linkToken, name: newPersonName })
 
 export const providerParams = z.object({ provider: z.enum(['github', 'google', 'oidc']) })
 
