@@ -132,42 +132,22 @@ function unambiguousNameOf(zone: string): string {
   return cities.find((city) => city && findZones(city).join() === zone) ?? zone.replaceAll('_', ' ')
 }
 
-/** Names of several places. Releases up to 0.12.0 took one of them, and programs rely on that. */
-// Not translated: words to look for.
-const zonesForPrograms = new Map([
-  ['victoria', 'Australia/Sydney'],
-  ['san juan', 'America/Argentina/San_Juan'],
-  ['samoa', 'Pacific/Pago_Pago'],
-])
+/** The schema of a time zone. Accepts a zone's name or a city, and returns the zone's current name. */
+export const timeZone: z.ZodType<string, string> = z
+  .string({ error: tLater('The time zone is missing.') })
+  .trim()
+  .min(1, { error: tLater('The time zone is missing.'), abort: true })
+  .transform((typed, context) => {
+    const read = parseTimeZoneInput(typed)
+    if ('zone' in read) return read.zone
 
-function parseProgramTimeZone(sent: string): ParsedZone {
-  const zone = zonesForPrograms.get(normalizeName(sent))
-  return zone ? { zone } : parseTimeZoneInput(sent)
-}
-
-function timeZoneSchemaOf(parse: (typed: string) => ParsedZone): z.ZodType<string, string> {
-  return z
-    .string({ error: tLater('The time zone is missing.') })
-    .trim()
-    .min(1, { error: tLater('The time zone is missing.'), abort: true })
-    .transform((typed, context) => {
-      const read = parse(typed)
-      if ('zone' in read) return read.zone
-
-      const message =
-        read.cities.length > 0
-          ? t('“{typed}” can mean several time zones. Choose one, like {cities}.', {
-              typed,
-              cities: joinWithOr(read.cities),
-            })
-          : t('We don’t know that time zone. Choose a large city near you.')
-      context.addIssue({ code: 'custom', message })
-      return z.NEVER
-    })
-}
-
-/** The schema of a form's time zone field. Accepts a zone's name or a city, and returns the zone's current name. */
-export const timeZone = timeZoneSchemaOf(parseTimeZoneInput)
-
-/** The same for the API, commands and a browser's own zone, where no one can choose between places of the same name. */
-export const programTimeZone = timeZoneSchemaOf(parseProgramTimeZone)
+    const message =
+      read.cities.length > 0
+        ? t('“{typed}” can mean several time zones. Choose one, like {cities}.', {
+            typed,
+            cities: joinWithOr(read.cities),
+          })
+        : t('We don’t know that time zone. Choose a large city near you.')
+    context.addIssue({ code: 'custom', message })
+    return z.NEVER
+  })

@@ -11,7 +11,7 @@ import {
   webAddress,
 } from '#lib/text/schemas'
 import { isValidDateString } from '#lib/time/dates'
-import { programTimeZone, timeZone } from '#lib/time/zone-input'
+import { timeZone } from '#lib/time/zone-input'
 import { t, tField, tLater } from '#lib/translation/t'
 import { plusOnes, settingFields, settingsUnusedIn } from './schema-settings.ts'
 
@@ -85,7 +85,7 @@ export const rsvpBody = z.object({
   subscribe: optionalBoolean.describe('Whether to subscribe to future events once the RSVP is confirmed.'),
 })
 
-const guestTimeZone = optional(programTimeZone).catch(undefined).describe('The guest’s time zone, for times in emails.')
+const guestTimeZone = optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.')
 
 /** What our form sends with the emailed code. Earlier releases ignored these fields, so no value is refused. */
 export const confirmByCodeFields = {
@@ -261,7 +261,6 @@ export const seriesParams = z.object({ seriesId: id })
 export const eventPatch = z
   .strictObject({
     ...eventFields.shape,
-    timeZone: programTimeZone,
     summary: clearable(eventFields.shape.summary.unwrap()),
     links: clearable(eventFields.shape.links.unwrap()),
   })

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { seatModes } from '#domains/events/schema'
 import { personName } from '#domains/people/person/schema'
 import { emailAddress, id, label, optional, prose } from '#lib/text/schemas'
-import { programTimeZone } from '#lib/time/zone-input'
+import { timeZone } from '#lib/time/zone-input'
 import { tField, tLater } from '#lib/translation/t'
 import { facts, meanings, textKinds } from './planned-item-types.ts'
 import { maxStatusValueLength } from './view.ts'
@@ -54,7 +54,7 @@ export const importOptions = z.object({
   publicLinks: z.boolean().optional(),
   publicUrls: z.array(z.string().max(3000)).max(1000).optional(),
   dates: z.enum(['day-first', 'month-first'], { error: tLater('Choose day-first or month-first.') }).optional(),
-  timeZone: optional(programTimeZone),
+  timeZone: optional(timeZone),
   replaceTexts: z.boolean().optional(),
   replaceLinks: z.boolean().optional(),
   dryRun: z.boolean().optional(),

@@ -11,7 +11,6 @@ import {
   withoutUnusedFields,
 } from '#domains/events/schema'
 import { emailAddress, id, label, revisionNumber } from '#lib/text/schemas'
-import { programTimeZone } from '#lib/time/zone-input'
 import { tField } from '#lib/translation/t'
 
 /** The API's body to create an event. It gets the cover picture and privacy of the event `copyOf`. */
@@ -21,7 +20,7 @@ export const newEventBody = z.preprocess(
     .object({
       ...anyEventFields,
       mode: anyEventFields.mode.default('in-person'),
-      timeZone: programTimeZone.optional(),
+      timeZone: anyEventFields.timeZone.optional(),
       copyOf: id.optional(),
     })
     .refine(hasBothTimes, timeMissing),
@@ -30,9 +29,7 @@ export const newEventBody = z.preprocess(
 /** The API's body to edit an event: all its fields, and the revision that the client read. */
 export const eventEditBody = z.preprocess(
   withoutUnusedFields,
-  z
-    .object({ ...anyEventFields, timeZone: programTimeZone, revision: revisionNumber, ...choiceFields })
-    .refine(hasBothTimes, timeMissing),
+  z.object({ ...anyEventFields, revision: revisionNumber, ...choiceFields }).refine(hasBothTimes, timeMissing),
 )
 
 /** The API's body to change some fields of an event. Unknown fields are refused, or a misspelled one would do nothing. */

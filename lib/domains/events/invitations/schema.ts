@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { maxInviteDays } from '#domains/events/recurrence/rules'
 import { answers, nameChoiceFields, optionalTopic, seatChoiceFields } from '#domains/events/schema'
 import { clearable, id, label, optional, prose } from '#lib/text/schemas'
-import { programTimeZone } from '#lib/time/zone-input'
+import { timeZone } from '#lib/time/zone-input'
 import { t, tField, tLater } from '#lib/translation/t'
 
 const daysError = () => t('Enter a number of days from 1 to 90.')
@@ -40,7 +40,7 @@ export const invitationBody = z.object({
   // Without `alwaysNamed`: an invitation may have been forwarded, so it decides nothing about other events.
   named: nameChoiceFields.named,
   wasNamed: nameChoiceFields.wasNamed,
-  timeZone: optional(programTimeZone).catch(undefined).describe('The guest’s time zone, for times in emails.'),
+  timeZone: optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.'),
 })
 export type InvitationInput = z.output<typeof invitationBody>
 

@@ -7,7 +7,6 @@ import { yesOrNo } from '#domains/events/schema-settings'
 import { boardRules } from '#domains/site/schema-board-defaults'
 import { id, optional, revisionNumber } from '#lib/text/schemas'
 import { isValidDateString } from '#lib/time/dates'
-import { programTimeZone } from '#lib/time/zone-input'
 import { tLater } from '#lib/translation/t'
 
 const day = z.string().refine(isValidDateString, { error: tLater('Enter the date as 2026-12-10.') })
@@ -70,17 +69,13 @@ export const regularSwitch = z.object({ seriesId: id, to: z.enum(['on', 'off']) 
 
 export const seriesDateBody = z.object({ id, date: day })
 
-const apiSeriesFields = seriesFields.extend({ timeZone: programTimeZone })
-
 /** A new series in the API. It gets the cover picture of the event `copyOf`, and its privacy unless that is sent. */
-export const newSeriesBody = withCrossFieldChecks(apiSeriesFields.extend({ copyOf: id.optional() }))
+export const newSeriesBody = withCrossFieldChecks(seriesFields.extend({ copyOf: id.optional() }))
 
-export const seriesEditBody = withCrossFieldChecks(
-  apiSeriesFields.extend({ revision: revisionNumber, ...choiceFields }),
-)
+export const seriesEditBody = withCrossFieldChecks(seriesFields.extend({ revision: revisionNumber, ...choiceFields }))
 
 /** The API's body to preview a series. With an `id`, it previews an edit of that series. */
-export const seriesPreviewBody = withCrossFieldChecks(apiSeriesFields.extend({ id: optional(id) }))
+export const seriesPreviewBody = withCrossFieldChecks(seriesFields.extend({ id: optional(id) }))
 
 export const seriesDateActionBody = z.object({
   date: day,
