@@ -169,5 +169,8 @@ function problemOf({ kind, text }: LineDraft): string | null {
 
 function noteCommandOf({ topicId, kind, text, ...assignment }: TypedNote, line: LineView | undefined): CommandDraft {
   const content = { ...normalizeNoteInput(kind, text), ...assignment }
-  return line ? { type: 'edit-line', lineId: line.id, ...content } : { type: 'add-line', topicId, ...content }
+  if (!line) return { type: 'add-line', topicId, ...content }
+
+  // An emptied field must be sent as null, since an edit keeps what it leaves out.
+  return { type: 'edit-line', lineId: line.id, ownerId: null, due: null, ...content }
 }

@@ -53,6 +53,7 @@ import {
   topicStartedEventOf,
   withoutUnavailableNextTopic,
 } from './discussion.ts'
+import { editLine, editTopic } from './edits.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withModeratorLogEntry } from './moderator-log.ts'
 import { decideMoveVotes } from './move-votes.ts'
@@ -265,12 +266,8 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
     }
     case 'carry-in':
       return decideCarryOverTopic(board, command, by, at)
-    case 'edit-topic': {
-      const { topicId, title } = command
-      const topic = board.topics.get(topicId)
-      const { details } = topic && editsOnlyTitle(command, topic) ? topic : command
-      return [{ type: 'topic-edited', topicId, title, details, at }]
-    }
+    case 'edit-topic':
+      return editTopic(board, command, at)
     case 'withdraw-topic':
     case 'remove-topic':
       return removeTopic(board, command.topicId, command.type === 'withdraw-topic', at)
@@ -367,10 +364,8 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
       const line = { lineId, topicId, authorId: participantId, position: nextPosition(board.lines), kind, text }
       return [{ type: 'line-added', ...line, ...(ownerId && { ownerId }), ...(due && { due }), at }]
     }
-    case 'edit-line': {
-      const { lineId, kind, text, ownerId, due } = command
-      return [{ type: 'line-edited', lineId, kind, text, ...(ownerId && { ownerId }), ...(due && { due }), at }]
-    }
+    case 'edit-line':
+      return editLine(board, command, at)
     case 'remove-line': {
       const mine = board.lines.get(command.lineId)?.authorId === participantId
       return [{ type: mine ? 'line-removed' : 'line-taken', lineId: command.lineId, at }]

@@ -9,11 +9,9 @@ import { MAX_TABLES } from './state.ts'
 import { TEXT_LIMITS } from './text-limits.ts'
 
 const title = label(tField('The title'), TEXT_LIMITS.title)
-const details = prose(tField('The details'), TEXT_LIMITS.details)
-  .refine((text) => !isTooSlowToParse(text), {
-    error: tLater('The details have too many brackets or marks inside each other. Remove some.'),
-  })
-  .default('')
+const details = prose(tField('The details'), TEXT_LIMITS.details).refine((text) => !isTooSlowToParse(text), {
+  error: tLater('The details have too many brackets or marks inside each other. Remove some.'),
+})
 const oneLine = (name: LazyText) =>
   prose(name, TEXT_LIMITS.note, 'one')
     .refine(hasVisibleText, { error: () => t('{field} is missing.', { field: name() }) })
@@ -138,14 +136,20 @@ export const boardCommand = z.discriminatedUnion(
   'type',
   [
     z
-      .strictObject({ id, type: z.literal('propose'), title, details, anonymous: z.literal(true).exactOptional() })
+      .strictObject({
+        id,
+        type: z.literal('propose'),
+        title,
+        details: details.default(''),
+        anonymous: z.literal(true).exactOptional(),
+      })
       .describe('The command’s `id` becomes the id of the topic.'),
     z.strictObject({ id, type: z.literal('carry-in'), fromBoardId: id, fromTopicId: id }),
     z.strictObject({
       ...topicRef,
       type: z.literal('edit-topic'),
-      title,
-      details,
+      title: title.exactOptional().describe('Stays if it is left out.'),
+      details: details.exactOptional().describe('They stay if they are left out. An empty string clears them.'),
       onlyTitle: z
         .boolean()
         .exactOptional()
@@ -280,7 +284,8 @@ export const boardCommand = z.discriminatedUnion(
     z
       .strictObject({ id, lineId: id, type: z.literal('edit-line'), kind: lineKind, text: lineText, ...assigned })
       .refine(linkHasUrl, MISSING_URL)
-      .refine(onlyActionsAreAssigned, NOT_AN_ACTION),
+      .refine(onlyActionsAreAssigned, NOT_AN_ACTION)
+      .describe('An action keeps its `ownerId` and `due` if they are left out. Null clears them.'),
     z.strictObject({ id, lineId: id, type: z.literal('remove-line') }),
 
     z.strictObject({

@@ -25,6 +25,19 @@ export function editsOnlyTitle(command: { onlyTitle?: boolean }, topic: { status
   return command.onlyTitle === true || isStartedTopic(topic)
 }
 
+type TopicText = { title?: string; details?: string }
+
+/** The texts that `edit-topic` changes. The others stay. */
+export function editedTextOf(
+  command: TopicText & { onlyTitle?: boolean },
+  topic: { status: TopicStatus } | undefined,
+): TopicText {
+  const { title, details } = command
+  const changesDetails = details !== undefined && !editsOnlyTitle(command, topic)
+
+  return { ...(title !== undefined && { title }), ...(changesDetails && { details }) }
+}
+
 export function countUndiscussedTopics(
   topics: readonly { status: TopicStatus; dropped?: boolean }[],
 ): Situation['leftovers'] {

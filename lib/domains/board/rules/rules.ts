@@ -242,7 +242,7 @@ function checkRewordTopic(situation: Situation, { topicId, details, onlyTitle }:
   if (!topic.mine && !situation.me?.moderator) return 'not-yours'
   if (topic.status === 'merged') return 'topic-not-open'
 
-  const keepsDetails = onlyTitle || details === '' || details === topic.details
+  const keepsDetails = onlyTitle || !details || details === topic.details
   return checkNotHidden(topic) ?? (keepsDetails ? null : 'topic-not-open')
 }
 

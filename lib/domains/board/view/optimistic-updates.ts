@@ -8,7 +8,7 @@ import {
   type ThumbValue,
 } from '#domains/board/model/state'
 import type { LoggedCommand } from '#domains/board/rules/access'
-import { countUndiscussedTopics, editsOnlyTitle } from '#domains/board/rules/after-meeting'
+import { countUndiscussedTopics, editedTextOf } from '#domains/board/rules/after-meeting'
 import type { Progress } from '#domains/board/rules/going-back'
 import type { Situation } from '#domains/board/rules/rule-input-types'
 import { refusalOfCommand } from '#domains/board/rules/rules'
@@ -173,9 +173,9 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
       return next.secrets && !me.topics.includes(id) ? { me: next, view } : state
     }
     case 'edit-topic': {
-      const { topicId, title, details } = command
+      const { topicId } = command
       const topic = view.topics.find(({ id }) => id === topicId)
-      const text = editsOnlyTitle(command, topic) ? { title } : { title, details }
+      const text = editedTextOf(command, topic)
 
       const secrets = me.secrets?.map((own) => (own.id === topicId ? { ...own, ...text } : own))
       if (secrets?.some(({ id }) => id === topicId))
@@ -217,7 +217,8 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
         if (line.id !== lineId) return line
         const { ownerId: _owner, due: _due, ...rest } = line
         const shown = line.secret ? line.text : text
-        return { ...rest, kind, text: shown, ...ownerAndDueDateOf(view, command), pending: true }
+        const assignment = kind === 'action' && ownerAndDueDateOf(view, { ...line, ...command })
+        return { ...rest, kind, text: shown, ...assignment, pending: true }
       }
       return { me, view: { ...view, lines: view.lines.map(edited) } }
     }

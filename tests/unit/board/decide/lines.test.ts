@@ -27,6 +27,7 @@ describe('the owner of an action', () => {
     const board = act(withTopics(), ana, add(assigned))
     expect(line(board)).toMatchObject({ kind: 'action', authorId: 'ana', ...assigned })
     expect(line(act(board, ana, edit({ ...assigned, ownerId: 'mo' })))).toMatchObject({ ...assigned, ownerId: 'mo' })
+    expect(line(act(board, ana, edit({ text: 'Steep' })))).toMatchObject({ text: 'Steep', ...assigned })
     const nobody = line(act(board, ana, edit({ ownerId: null, due: null })))
     expect(nobody).not.toHaveProperty('ownerId')
     expect(nobody).not.toHaveProperty('due')

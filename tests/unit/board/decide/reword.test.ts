@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
+import { boardCommand } from '#domains/board/model/schema'
 import { applyPendingCommands } from '#domains/board/view/optimistic-updates'
 import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
+import { newId } from '#lib/ids'
 import { act, answer, by, noon, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -69,4 +71,19 @@ it('lets a moderator change only the title of a waiting topic, and logs it even 
   }
   expect(answer(waiting, ana, onlyTitle)).toBe('not-yours')
   expect(answer(waiting, mo, { ...onlyTitle, topicId: 'none' })).toBe('no-such-topic')
+})
+
+it.each([
+  [{ title: 'Sleep' }, reworded],
+  [{ details: 'Long ones' }, { title: waiting.topics.get('naps')?.title, details: 'Long ones' }],
+  [{ details: '' }, { title: waiting.topics.get('naps')?.title, details: '' }],
+])('changes only %j of its author’s waiting topic, on the server and at once on the page', (sent, expected) => {
+  const parsed = boardCommand.parse({ type: 'edit-topic', id: newId(), topicId: newId(), ...sent })
+  const command = { ...parsed, type: 'edit-topic', topicId: 'naps' } as const
+  const me = privateViewOfParticipant(waiting, 'bo', false)
+
+  const { view } = applyPendingCommands(viewBoard(waiting, 'participant'), me, [command], noon)
+
+  expect(act(waiting, bo, command).topics.get('naps')).toMatchObject(expected)
+  expect(view.topics.find((topic) => topic.id === 'naps')).toMatchObject(expected)
 })
