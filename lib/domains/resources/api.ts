@@ -11,7 +11,7 @@ const count = z.int().min(0)
 const organizerRefusals = { 403: ['organizers-only'], 429: ['too-many'] } as const
 const noSuchResource = { 404: ['no-such-resource'] } as const
 const resourceParams = z.object({ resourceId: id })
-const { kind, url, author, year } = resourceBody.shape
+const { title, kind, url, author, year, line } = resourceBody.shape
 
 const resource = z.strictObject({
   id: z.uuid(),
@@ -31,21 +31,25 @@ const resource = z.strictObject({
   lastMentionDay: z.iso.date().nullable(),
 } satisfies Record<keyof SavedResource, z.ZodType> & Record<string, z.ZodType>)
 
-const orNull = <T extends z.ZodType>(schema: T) => schema.nullish().transform((value) => value ?? undefined)
+const tags = z
+  .array(label(tField('A tag'), tagLimits.length).regex(/^[^,]*$/, { error: tLater('A tag can’t have a comma.') }))
+  .max(tagLimits.count, { error: tLater('You can add up to {max} tags.', { max: tagLimits.count }) })
+  .transform(distinctTags)
 
 /** The resource form's fields, typed as the API returns them, so that a client can post back a resource it has read. */
-const resourceApiBody = resourceBody.extend({
+const resourceEdit = z.object({
+  title: title.exactOptional(),
+  kind: kind.exactOptional(),
   otherNames: otherNames.exactOptional(),
   startHere: z.boolean().describe('Whether it is one of the up to three entries under “Start here”.').exactOptional(),
-  url: orNull(url),
-  author: orNull(author),
-  year: orNull(year),
-  tags: z
-    .array(label(tField('A tag'), tagLimits.length).regex(/^[^,]*$/, { error: tLater('A tag can’t have a comma.') }))
-    .max(tagLimits.count, { error: tLater('You can add up to {max} tags.', { max: tagLimits.count }) })
-    .default([])
-    .transform(distinctTags),
+  url: url.nullish(),
+  author: author.nullish(),
+  year: year.nullish(),
+  line: line.unwrap().exactOptional(),
+  tags: tags.exactOptional(),
 })
+
+const newResource = resourceEdit.extend({ title, kind, line, tags: tags.default([]) })
 
 // Not translated: an example for the API’s reference.
 const example = {
@@ -97,7 +101,7 @@ export const createResource = operation({
   summary:
     'Adds a resource, which is public at once. `line` says in a sentence why it’s worth it, and search also finds it by its `otherNames`. A `url` that is in the library is refused, also with other tracking parameters.',
   byToken: true,
-  body: resourceApiBody,
+  body: newResource,
   examples: [example, { ...example, url: 'https://example.org/retries.pdf' }],
   answers: { 200: z.strictObject({ id: z.uuid(), slug: z.string() }) },
   refusals: { ...organizerRefusals, 409: ['already-in-library', 'start-here-full'] },
@@ -108,10 +112,10 @@ export const editResource = operation({
   path: '/api/organize/resources/{resourceId}',
   tag: 'library',
   summary:
-    'Replaces the fields of a resource. Send the `revision` that you read. Without `otherNames` or `startHere`, the saved value stays.',
+    'Changes only the fields that you send. Null clears `url`, `author` or `year`, an empty string `line`, and an empty list `tags` or `otherNames`. Send the `revision` that you read.',
   byToken: true,
   params: resourceParams,
-  body: resourceApiBody.extend({ revision: revisionNumber }),
+  body: resourceEdit.extend({ revision: revisionNumber }),
   examples: [{ ...example, revision: 0 }],
   answers: { 200: z.null() },
   refusals: {

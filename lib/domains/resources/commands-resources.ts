@@ -17,7 +17,11 @@ import { t } from '#lib/translation/t'
 
 export const noSuchResource = () => fail('not-found', 'no-such-resource', t('We can’t find that in the library.'))
 
-export const resourceRow = ({ url, author, year, ...rest }: ResourceInput) => ({
+type NewResource = Omit<ResourceInput, 'url' | 'author' | 'year'> & {
+  [Name in 'url' | 'author' | 'year']?: ResourceInput[Name] | null
+}
+
+export const resourceRow = ({ url, author, year, ...rest }: NewResource) => ({
   ...rest,
   url: url ?? null,
   author: author ?? null,
@@ -34,7 +38,7 @@ export async function lockAndCheckUrlIsFree(tx: Tx, url: string, ownId?: string)
 }
 
 /** Adds a resource, unless its URL is already in the library. Deletes any pending suggestion of the same URL. */
-export async function addResource(actor: Actor, input: ResourceInput): Promise<Result<{ id: string; slug: string }>> {
+export async function addResource(actor: Actor, input: NewResource): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
     const marked = await lockAndCheckStartHere(tx, input)
@@ -57,11 +61,11 @@ export async function addResource(actor: Actor, input: ResourceInput): Promise<R
   })
 }
 
-/** Updates a resource. Fails if it has changed since `revision`, or if another resource has the new URL. */
+/** Changes the fields in `input`. Fails if it has changed since `revision`, or if another resource has the new URL. */
 export async function editResource(
   actor: Actor,
   id: string,
-  input: ResourceInput,
+  input: Partial<NewResource>,
   revision = 0,
 ): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
@@ -78,7 +82,9 @@ export async function editResource(
     const marked = await lockAndCheckStartHere(tx, input, before.id)
     if (!marked.ok) return marked
 
-    if (!(await store.updateResource(tx, id, revision, resourceRow(input))))
+    // A blank field is there as undefined. One that was left out isn't there, and stays as it is.
+    const sent = Object.fromEntries(Object.entries(input).map(([name, value]) => [name, value ?? null]))
+    if (!(await store.updateResource(tx, id, revision, sent)))
       return editConflict(
         t('Someone else just saved this resource.'),
         t('Check the marked fields: saving again replaces theirs with yours.'),

@@ -57,6 +57,27 @@ it('adds a resource, takes back what it returned with a change, merges and delet
   expect(await ask(list.GET, {})).toEqual({ resources: [], total: 0 })
 })
 
+it.each<[object, object?]>([
+  [{}],
+  [{ title: 'Paxos' }],
+  [{ url: null }],
+  [{ url: '' }, { url: null }],
+  [
+    { author: '', year: null },
+    { author: null, year: null },
+  ],
+  [{ line: '', tags: [] }],
+])('changes only %j of a resource', async (change, changed = change) => {
+  const about = { author: 'Ongaro', year: 2014, line: 'Readable.', tags: ['logs'], startHere: true }
+  const body = { title: 'Raft', kind: 'paper', url: 'https://example.org/raft', ...about }
+  const { id: resourceId } = await ask(create.POST, { body })
+  const before = await ask(one.GET, { resourceId })
+
+  expect(await ask(edit.POST, { resourceId, body: { ...change, revision: 0 } })).toBeNull()
+
+  expect(await ask(one.GET, { resourceId })).toEqual({ ...before, ...changed, revision: 1 })
+})
+
 it('lists resources in pages, as documented, and no pages of ours', async () => {
   for (const title of ['A', 'B', 'C']) await aPaper(title, null, ['logs'])
   await aPaper('Untagged')

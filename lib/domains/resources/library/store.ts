@@ -37,7 +37,12 @@ export async function addResource(tx: Tx, resource: ResourceToAdd & { id: string
 }
 
 /** Updates a resource. Returns false if it was deleted, or was saved with different values since `revision`. */
-export async function updateResource(tx: Tx, id: string, revision: number, data: ResourceChange): Promise<boolean> {
+export async function updateResource(
+  tx: Tx,
+  id: string,
+  revision: number,
+  data: Partial<ResourceChange>,
+): Promise<boolean> {
   const isSame = Object.fromEntries(Object.entries(data).map(([name, value]) => [name, { equals: value }]))
   const where = { id, OR: [{ revision }, isSame] }
   return (await tx.resource.updateMany({ where, data: { ...data, revision: { increment: 1 } } })).count === 1
