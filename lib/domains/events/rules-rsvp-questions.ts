@@ -147,12 +147,12 @@ export function checkRsvpAnswers(
   saved: readonly Answer[] = [],
   blank: 'clears' | 'keeps' = 'clears',
 ): Result<Answer[]> {
-  const byPosition = questionSlots.every((slot) => !given[`question${slot}`])
   const asked = questions.filter(({ withdrawn }) => !withdrawn)
   let answers = [...saved]
   for (const slot of questionSlots) {
     const answer = given[`answer${slot}`]
-    const read = given[`question${slot}`] || (byPosition || answer ? asked[slot - 1]?.text : undefined)
+    // A blank answer is there as undefined. One that was left out isn't there, and stays as it is.
+    const read = given[`question${slot}`] || (`answer${slot}` in given ? asked[slot - 1]?.text : undefined)
     // Require an answer only if the form showed the question. Series regulars and added guests never see a form.
     const shown = asked.find((one) => hasCurrentOrFormerText(one, given[`question${slot}`]))
     if (!answer && shown?.required && (blank === 'clears' || !answerTo(shown, answers)))

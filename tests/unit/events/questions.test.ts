@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { z } from 'zod'
 import {
   checkRsvpAnswers,
   hasCurrentOrFormerText,
@@ -8,6 +9,7 @@ import {
   type Question,
   questionsErrorOf,
 } from '#domains/events/rules-rsvp-questions'
+import { answers } from '#domains/events/schema'
 
 const questions = mergeEditedQuestions(
   [],
@@ -29,6 +31,17 @@ it.each([
   ['Lunch: Yes | No', '“Lunch: Yes | No” needs a question mark before its choices.'],
   ['Lunch? Yes | No\nLunch?', 'Ask each question once.'],
 ])('checks %j: %s', (text, trouble) => expect(questionsErrorOf(text)).toBe(trouble))
+
+it('keeps a saved answer that a request leaves out, and clears a blank one', () => {
+  const saved = [
+    { question: 'Lunch?', answer: 'Yes' },
+    { question: 'Who sent you? Tell us.', answer: 'Ana' },
+  ]
+  const send = (fields: object) => checkRsvpAnswers(questions, z.object(answers).parse(fields), saved)
+
+  expect(send({})).toMatchObject({ value: saved })
+  expect(send({ answer3: '' })).toMatchObject({ value: [saved[0]] })
+})
 
 it('keeps the answers that are given, and only choices that exist', () => {
   expect(checkRsvpAnswers(questions, { answer2: 'Yes', answer3: 'Ana', answer5: 'Not asked' })).toMatchObject({
