@@ -1,12 +1,13 @@
 import { z } from 'zod'
 import { altText } from '#domains/events/pictures/schema'
 import { largestSeed } from '#domains/events/pictures/view'
-import { venueBody } from '#domains/events/venue/api'
+import { directionsText, doorCodeText } from '#domains/events/venue/api'
 import { id, optional, optionalBoolean, revisionNumber } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
 
 const badSeed = () => t('Shuffle the cover again.')
-const { directions, doorCode } = venueBody.shape
+const directions = optional(directionsText)
+const doorCode = optional(doorCodeText)
 const texts = { coverAlt: optional(altText), photoAlt: optional(altText), directions, doorCode }
 
 export const coverAndVenueBody = z.object({

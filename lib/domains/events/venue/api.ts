@@ -5,7 +5,7 @@ import { splitPlaceAndMapLink } from '#domains/events/rules-map-link'
 import { eventParams } from '#domains/events/schema'
 import { callLinkHint, type EventPageView } from '#domains/events/view'
 import { operation } from '#lib/http/handler/api-operation'
-import { checkbox, id, label, optional, optionalBoolean, prose, revisionNumber } from '#lib/text/schemas'
+import { checkbox, clearable, id, label, optional, optionalBoolean, prose, revisionNumber } from '#lib/text/schemas'
 import { tField } from '#lib/translation/t'
 import { isPlaceUndecided } from './rules.ts'
 
@@ -39,7 +39,10 @@ export function callLinkHintForViewer(
   return seat.access?.joinUrl || hasLeft ? '' : callLinkHint(event, seat.state === 'going')
 }
 
-/** The form for the directions, door code and photo of an event's place. `id` is the event's id. */
+export const directionsText = prose(tField('The directions'), 1000)
+export const doorCodeText = label(tField('The door code'), 60)
+
+/** An edit of the directions, door code and photo of an event's place. `id` is the event's id. */
 export const venueBody = z.object({
   id,
   place: z
@@ -47,8 +50,8 @@ export const venueBody = z.object({
     .nullish()
     .describe('The place as you last read it. With `revision`, it lets the site refuse a stale save.'),
   revision: revisionNumber.optional(),
-  directions: optional(prose(tField('The directions'), 1000)),
-  doorCode: optional(label(tField('The door code'), 60)),
+  directions: clearable(directionsText),
+  doorCode: clearable(doorCodeText),
   alt: optional(altText).describe('The photo’s alt text. Required if there is a photo.'),
   removePhoto: checkbox.optional(),
 })
@@ -84,7 +87,7 @@ export const changePlace = operation({
   path: '/api/organize/events/{eventId}/place',
   tag: 'organizing',
   summary:
-    'Replaces the directions and the door code of an event’s place, for all events there. The photo stays, unless you send a new `picture` (a PNG, JPEG or WebP file in base64) with its `alt`, or `removePhoto`. An edit of the event changes the place itself. Send the `place` and `revision` that you read, and a stale save is refused.',
+    'Changes the directions and the door code of an event’s place, for all events there. One that you leave out stays, and null or an empty string clears it. The photo stays, unless you send a new `picture` (a PNG, JPEG or WebP file in base64) with its `alt`, or `removePhoto`. An edit of the event changes the place itself. Send the `place` and `revision` that you read, and a stale save is refused.',
   byToken: true,
   params: eventParams,
   body: placeBody,

@@ -19,14 +19,14 @@ import { t } from '#lib/translation/t'
 import type { EventAccess, PlaceInput, Venue, VenueInput } from './api.ts'
 import { readVenue, saveVenueRow } from './store.ts'
 
-/** Saves a place's directions, door code and photo for all events there. An empty `upload` keeps the current photo. */
+/** Saves a place's directions, door code and photo for all events there. What isn't sent stays. */
 export async function saveVenue(
   actor: Actor,
   input: VenueInput,
   upload: Bytes = new Uint8Array(),
 ): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
-  const { id, directions = '', doorCode = null } = input
+  const { id, directions, doorCode } = input
   const event = await findEvent(id)
   if (!event) return noSuchEvent()
   const { place, mode } = event
@@ -38,8 +38,13 @@ export async function saveVenue(
     )
   const photo = await preparePhotoChange(place, input, upload)
   if (!photo.ok) return photo
+
+  const sent = {
+    ...(directions !== undefined && { directions: directions ?? '' }),
+    ...(doorCode !== undefined && { doorCode }),
+  }
   return transaction(async (tx) => {
-    if (!(await saveVenueRow(tx, place, { directions, doorCode }, await readDatabaseTime(tx), input.revision)))
+    if (!(await saveVenueRow(tx, place, sent, await readDatabaseTime(tx), input.revision)))
       return editConflict(t('Someone else just saved this place.'))
     if (photo.value) await applyVenuePhotoChange(tx, place, photo.value)
     await recordEventEdit(tx, actor, id)
