@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { publishReviewedNotes, saveNotes, shareNotes, stopSharingNotes } from '#domains/notes/editing/commands'
+import { publishNotes, saveNotes, shareNotes, stopSharingNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { emailNotes } from '#domains/notes/editing/commands-emails'
 import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
 import { getNotes, getNotesForEditor } from '#domains/notes/queries'
@@ -15,7 +15,7 @@ import { announce } from '#tests/season/steps-organizer'
 import { moveServer } from '#tests/season/steps-restore'
 import * as time from '#tests/season/steps-time'
 import { organizerName } from '#tests/season/users'
-import { names } from '#tests/season/world'
+import { names, type World } from '#tests/season/world'
 import { valued } from '#tests/support/community/factories'
 
 const [guest, asker] = names
@@ -28,7 +28,7 @@ async function review({ world, event }: Scene, audience: 'shared' | 'published',
 
   const { notes } = valued(await getNotesForEditor(world.organizer, event.id))
   const shown = { markdown: notes?.markdown ?? '', revision: notes?.revision ?? 0, emailsSubscribers }
-  const button = audience === 'shared' ? shareNotes : publishReviewedNotes
+  const button = audience === 'shared' ? shareNotes : publishNotes
   if ((await button(world.organizer, event.id, { ...shown, revision: shown.revision - 1 })).ok)
     throw new Breach('A review of an older revision publishes nothing', audience)
   valued(await button(world.organizer, event.id, shown))
@@ -50,8 +50,24 @@ const emailSubscribers = step(
   ({ world, event }) => emailNotes(world.organizer, event.id, { emailsSubscribers: true }),
 )
 
-const stopSharing = step('The organizer stops sharing the notes of EVENT', {}, ({ world, event }) =>
-  stopSharingNotes(world.organizer, event.id),
+/** What the page showed on which Stop sharing was last pressed. That tab stays open. */
+const openTabs = new WeakMap<World, string>()
+
+const stopSharing = step('The organizer stops sharing the notes of EVENT', {}, async ({ world, event }) => {
+  const { notes } = valued(await getNotesForEditor(world.organizer, event.id))
+  openTabs.set(world, notes?.readersKey ?? '')
+  return stopSharingNotes(world.organizer, event.id, notes?.readersKey ?? '')
+})
+
+const pressInOldTab = step(
+  'The organizer takes back the notes of EVENT in an old tab',
+  {},
+  async ({ world, event }) => {
+    for (const button of [stopSharingNotes, unpublishNotes])
+      if ((await button(world.organizer, event.id, openTabs.get(world) ?? '')).ok)
+        throw new Breach('A stale page takes no notes from readers whom it never showed', button.name)
+    return ok(null)
+  },
 )
 
 const publish = step('The organizer publishes the notes of EVENT from the review', {}, (scene) =>
@@ -87,7 +103,9 @@ export const sharedNotesPlans: fc.Arbitrary<Plan> = fc.record({
           shareWithSubscribers,
           time.wait,
           expectLink(false),
+          pressInOldTab,
           publish,
+          pressInOldTab,
           time.wait,
           emailSubscribers,
           time.wait,

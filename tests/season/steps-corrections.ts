@@ -1,7 +1,7 @@
 import { getAllGuests } from '#domains/events/guests/queries'
 import { assignModerator } from '#domains/events/roles/moderators'
 import { cancelRsvpAsMember, requestRsvp, rsvpAsMember } from '#domains/events/rsvp/commands'
-import { publishReviewedNotes, saveNotes, startNotes } from '#domains/notes/editing/commands'
+import { publishNotes, saveNotes, startNotes } from '#domains/notes/editing/commands'
 import { correctPersonName } from '#domains/people/manage/commands-correct-name'
 import { db } from '#lib/db/client'
 import { ok } from '#lib/result'
@@ -30,7 +30,7 @@ const write = (words: string, command: typeof saveNotes) => (takeaway: string) =
     return ok(valued(await command(world.organizer, event.id, { markdown, revision })))
   })
 
-export const publishFromReview = write('The notes of EVENT are published from the review', publishReviewedNotes)
+export const publishFromReview = write('The notes of EVENT are published from the review', publishNotes)
 
 export const correct = write('The notes of EVENT are saved', saveNotes)
 

@@ -14,6 +14,7 @@ import { UnpublishButton } from './take-back.tsx'
 
 type Props = {
   reviewed: ReviewedNotes
+  readersKey: string
   url: string
   isPublished: boolean
   hasRecap: boolean
@@ -25,13 +26,13 @@ type Props = {
 
 /** The rare actions on shared or published notes. */
 export function NotesMenu(props: Props): ReactNode {
-  const { reviewed, url, isPublished, hasRecap, actions } = props
+  const { reviewed, readersKey, url, isPublished, hasRecap, actions } = props
 
   return (
     <SingleButtonForm
       key={String(isPublished)}
       action={isPublished ? actions.unpublish : actions.publish}
-      fields={isPublished ? { eventId: reviewed.eventId } : { ...reviewed, intent: 'publish' }}
+      fields={isPublished ? { eventId: reviewed.eventId, readersKey } : { ...reviewed, intent: 'publish' }}
       className="contents"
     >
       <MoreMenu subject={t('Notes')}>

@@ -8,11 +8,11 @@ import { t } from '#lib/translation/t'
 
 // The buttons that make shared or published notes a draft again.
 
-type Props = { eventId: string; action: FormAction }
+type Props = { eventId: string; readersKey: string; action: FormAction }
 
-export function StopSharingForm({ eventId, action }: Props): ReactNode {
+export function StopSharingForm({ action, ...fields }: Props): ReactNode {
   return (
-    <SingleButtonForm action={action} fields={{ eventId }} className="grid justify-items-start gap-3">
+    <SingleButtonForm action={action} fields={fields} className="grid justify-items-start gap-3">
       <ConfirmButton
         variant="secondary"
         size="small"
@@ -28,9 +28,9 @@ export function StopSharingForm({ eventId, action }: Props): ReactNode {
   )
 }
 
-export function UnpublishForm({ eventId, action }: Props): ReactNode {
+export function UnpublishForm({ action, ...fields }: Props): ReactNode {
   return (
-    <SingleButtonForm action={action} fields={{ eventId }} className="grid justify-items-start gap-3">
+    <SingleButtonForm action={action} fields={fields} className="grid justify-items-start gap-3">
       <UnpublishButton />
     </SingleButtonForm>
   )

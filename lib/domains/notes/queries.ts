@@ -27,7 +27,7 @@ import { notesUrlOf, opensSharedNotes } from './queries-shared-link.ts'
 import { socialMediaRecapOf } from './rules-social-media-recap.ts'
 import * as store from './store.ts'
 import { readBoardOffers } from './store-taken-items.ts'
-import { filterPhrasesQuotedInNotes, type NotesForEditor, type NotesView, topicTitlesOf } from './view.ts'
+import { filterPhrasesQuotedInNotes, type NotesForEditor, type NotesView, readersKeyOf, topicTitlesOf } from './view.ts'
 
 /**
  * The notes of an event; null if there are none that the actor may read.
@@ -109,6 +109,7 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
       tree: notes.tree,
       status: notes.status,
       visibility: notes.visibility,
+      readersKey: readersKeyOf(notes),
       revision: notes.revision,
       updatedAt: notes.updatedAt.toISOString(),
       extras: notes.extras,

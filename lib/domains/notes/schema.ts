@@ -36,18 +36,19 @@ export const notesBody = z.object({
   board: z
     .object({ notesHidden: z.boolean().exactOptional(), chathamHouse: z.boolean().exactOptional() })
     .optional()
-    .describe('Privacy settings of the event’s board. Omit a setting to keep its value.'),
+    .describe(
+      'Privacy settings of the event’s board. Omit a setting to keep its value. But publishing a draft makes the board’s own notes private, unless `notesHidden` is false.',
+    ),
 })
 
 /** The board's items that were added in the editor, with spaces between them. The text may no longer have them. */
 export const addedIds = optional(z.string().transform((ids) => ids.split(' ').filter(isId)))
 
-/** Older pages send `addsSubscribers`, which meant fewer people. It is ignored. */
 export const notesForm = notesBody.extend({ addedIds, emailsSubscribers: optionalBoolean })
 export type NotesInput = z.output<typeof notesForm>
 
 /** Which button submitted the notes editor's form. */
-export const notesIntent = z.enum(['draft', 'save', 'share', 'publish', 'unpublish']).catch('draft')
+export const notesIntent = z.enum(['draft', 'save']).catch('draft')
 
 export const notesActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('begin') }),

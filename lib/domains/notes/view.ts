@@ -55,11 +55,20 @@ export type NotesView = {
   mayEdit: boolean
 }
 
+export type NotesReaders = { visibility: NotesVisibility; sharedAt: Date | null; publishedAt: Date | null }
+
+/** Changes whenever the notes get other readers, or another link. A correction of their text keeps it. */
+export function readersKeyOf({ visibility, sharedAt, publishedAt }: NotesReaders): string {
+  return `${visibility}-${(sharedAt ?? publishedAt)?.getTime() ?? 0}`
+}
+
 export type StartedNotes = {
   markdown: string
   tree: Root
   status: NotesStatus
   visibility: NotesVisibility
+  /** What **Unpublish** and **Stop sharing** send back, so that a stale page is refused. */
+  readersKey: string
   revision: number
   updatedAt: string
   extras: NotesExtras

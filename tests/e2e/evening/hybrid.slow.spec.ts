@@ -259,6 +259,7 @@ async function publishNotes() {
   await expectDraft(mia.phone, event.id).toContain(takeaway)
   const { notes } = await (await olga.get(organizerApi('notes'))).json()
   await post(olga, organizerApi('notes'), { action: 'publish', revision: notes.revision, markdown: notes.markdown })
+  await post(olga, organizerApi('notes'), { action: 'send-now' })
 
   await lena.phone.goto(`/notes/${event.slug}`)
   await tally.expectOnPage(lena, lena.phone, 'came')

@@ -186,19 +186,23 @@ test('Back from the editor keeps a correction, however fresh, and publishes noth
   expect((await notes()).status).toBe('draft')
 })
 
-test('an editor from before the review still publishes, and its tick adds no subscriber', async ({ page }) => {
-  const { id, notes, open } = await aDraft(page)
+test('Unpublish on a stale page leaves notes that were shared since, and says so', async ({ page, context }) => {
+  const { id, notes, save, open } = await aDraft(page)
+  await save({ action: 'publish' })
   await open()
-  await expect(page.locator('.cm-editor')).toBeVisible()
-  await page.getByRole('textbox', { name: 'Notes', exact: true }).fill(text)
+  await save({ action: 'unpublish' })
+  const other = await context.newPage()
+  await other.goto(paths.organizeNotes(id))
+  await other.getByLabel('Only people with the link').check()
+  await button(other, 'Share the notes').click()
+  await expect(button(other, 'Stop sharing')).toBeVisible()
+  const { revision } = await notes()
 
-  await button(page, 'Save draft').evaluate((save: HTMLButtonElement) => {
-    save.value = 'publish'
-    save.insertAdjacentHTML('afterend', '<input type="hidden" name="addsSubscribers" value="on">')
-    save.click()
-  })
+  await openNotesMenu(page)
+  await button(page, 'Unpublish').click()
+  await page.getByRole('alertdialog').getByRole('button', { name: 'Unpublish' }).click()
 
-  await expect(page.getByText('We’ll email the notes to 1 person at')).toBeVisible()
-  expect((await notes()).status).toBe('published')
-  expect(await rowsOf(await siteDatabase(), 'SELECT FROM "NotesRequest" WHERE "eventId" = $1', [id])).toEqual([])
+  await expect(page.getByText(/^Nothing has changed just now/)).toBeVisible()
+  await expect(button(page, 'Stop sharing')).toBeVisible()
+  expect((await notes()).revision).toBe(revision)
 })

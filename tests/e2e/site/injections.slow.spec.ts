@@ -47,8 +47,10 @@ async function write(): Promise<void> {
     act(`${site.base}/organize`, ids.get(`${file} ${name}`) ?? '', cookies.organizer, fields, false)
   const texts = Object.fromEntries(['about', 'format', 'problems', 'credits', 'call'].map((key) => [key, markdown]))
   expect(await run('organize/settings/actions.ts', 'saveSettings', { ...settings, ...texts })).toBe('done')
-  const notes = { eventId: event.id, revision: '0', markdown, intent: 'publish' }
+  const notes = { eventId: event.id, revision: '0', markdown, intent: 'save' }
   expect(await run('organize/events/[id]/notes/actions.ts', 'writeNotes', notes)).toBe('done')
+  const review = { eventId: event.id, revision: '1', intent: 'publish' }
+  expect(await run('organize/events/[id]/notes/actions.ts', 'publishOrShare', review)).toBe('done')
 }
 
 /** Signs the browser in, and records every script that runs or is blocked. */

@@ -10,7 +10,7 @@ import { requestRsvp, rsvpAsMember } from '#domains/events/rsvp/commands'
 import { eventBody } from '#domains/events/schema'
 import { lockEvent } from '#domains/events/store'
 import { importFile } from '#domains/import/run/commands'
-import { publishNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import { startNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { upsertManyNotes } from '#domains/notes/editing/commands-with-history'
 import { seedEmptySite } from '#domains/sample/seed'
 import { visitor } from '#lib/auth/actor'
@@ -22,6 +22,7 @@ import { accepted, aGuest, aMember, aTopic, codeOf, run, watch } from '#tests/in
 import { actorOf } from '#tests/integration/support/closed-meeting'
 import { exported } from '#tests/integration/support/community'
 import { outbox } from '#tests/integration/support/mails'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { waitingForLocks } from '#tests/integration/support/statements'
 import { installClock, setClock } from '#tests/season/clock'
@@ -68,7 +69,7 @@ async function anEvening() {
     overAt: async () => (await row()).overAt.toISOString().slice(11, 16),
     setPhase: (phase: Phase) => send({ type: 'set-phase', phase }),
     edit: async (fields: object) => editEvent(organizer, id, (await row()).revision, input(fields)),
-    publish: async () => accepted(await publishNotes(organizer, id, { markdown: '## Tea', revision: 0 })),
+    publish: async () => accepted(await publishAndSendNow(organizer, id, { markdown: '## Tea', revision: 0 })),
     async lateGuestTakesPart() {
       const guest = await aGuest(id)
       return !accepted(await getBoard(guest, id)).notesWithheld

@@ -2,24 +2,17 @@ import { expect, it } from 'vitest'
 import { getNotesEmails } from '#domains/events/notes-recipients/queries'
 import { assignRole } from '#domains/events/roles/commands-assign'
 import { setEmailsPerDay } from '#domains/mail/daily-limit'
-import {
-  publishNotes,
-  publishReviewedNotes,
-  saveNotes,
-  saveNotesDraft,
-  shareNotes,
-  stopSharingNotes,
-  unpublishNotes,
-} from '#domains/notes/editing/commands'
+import { publishNotes, saveNotes, saveNotesDraft, shareNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { emailNotes } from '#domains/notes/editing/commands-emails'
 import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
-import { notesActionBody, notesForm } from '#domains/notes/schema'
+import { notesActionBody } from '#domains/notes/schema'
 import { setOwnWantsReminders } from '#domains/people/account/reminder-choice'
 import { setOwnSubscription } from '#domains/people/subscriptions/commands'
 import { deleteOwnAccount } from '#domains/privacy/commands'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { timesIn } from '#tests/integration/support/invited-people'
+import { publishAndSendNow, stopSharing } from '#tests/integration/support/notes'
 import { aSubscriber } from '#tests/integration/support/three-events'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 import { aSmallGroup, notesMailTo, readersAfter, takeaway } from './small-group.ts'
@@ -35,7 +28,7 @@ it('adds those who didn’t answer to publishing, after the same ten minutes', a
   const { write, pending } = await aSmallGroup()
   expect((await pending())?.offer).toEqual({ count: 4, ifPublished: 2 })
 
-  await write(publishReviewedNotes, checked)
+  await write(publishNotes, checked)
 
   expect(await pending()).toMatchObject({ guests: 1, others: 3, added: 2, offer: null })
   expect(await readersAfter(9)).toEqual([])
@@ -57,15 +50,10 @@ it('reaches every subscriber who would get nothing: without an invitation, with 
   expect(await readersAfter(11)).toEqual(['ana', 'bo', 'dee', 'new', 'uma', 'una', 'wes'])
 })
 
-it('takes no tick from a page that meant fewer people, and none from the API', async () => {
-  const { write } = await aSmallGroup()
-  const form = { markdown: 'Words', revision: '0' }
-  expect(notesForm.parse({ ...form, addsSubscribers: 'on' }).emailsSubscribers).toBeFalsy()
-  expect(notesActionBody.parse({ ...form, ...checked, action: 'publish' })).not.toHaveProperty('emailsSubscribers')
+it('takes no tick from the API', () => {
+  const request = { action: 'publish', markdown: 'Words', revision: 0, ...checked }
 
-  await write(publishNotes, { addsSubscribers: true })
-
-  expect(await readersAfter(11)).toEqual(withoutCheckbox)
+  expect(notesActionBody.parse(request)).not.toHaveProperty('emailsSubscribers')
 })
 
 it('lets only organizers email notes later, and only notes that have readers', async () => {
@@ -117,14 +105,14 @@ it('emails an address once, through sharing, requests and publishing', async () 
 
   valued(await requestNotesAsMember(uma, slug))
   valued(await emailNotes(olga, id, checked))
-  await write(publishReviewedNotes, checked)
+  await write(publishNotes, checked)
 
   expect(await readersAfter(11)).toEqual(everyone)
 })
 
 it('sends no thank-you to someone who is checked in after getting this email', async () => {
   const { id, uma, write } = await aSmallGroup()
-  await write(publishReviewedNotes, checked)
+  await write(publishNotes, checked)
   await readersAfter(11)
 
   const now = new Date()
@@ -141,7 +129,7 @@ it('gives each their own kind of email if the notes are published while it waits
   valued(await requestNotesAsMember(uma, slug))
   await write(shareNotes, checked)
 
-  await write(publishReviewedNotes)
+  await write(publishNotes)
 
   expect(await pending()).toMatchObject({ guests: 1, others: 4, added: 1 })
   expect(await readersAfter(11)).toEqual(everyone)
@@ -153,7 +141,7 @@ it('gives each their own kind of email if the notes are published while it waits
 
 it('can be emailed later, after another ten minutes, but not after 30 days', async () => {
   const { id, olga, write, pending } = await aSmallGroup()
-  await write(publishNotes)
+  await write(publishAndSendNow)
   expect(await readersAfter(0)).toEqual(withoutCheckbox)
 
   await db().event.update({ where: { id }, data: timesIn(-31) })
@@ -181,7 +169,7 @@ it('waits for the event’s end', async () => {
 
 it('means those at the press, and not someone who subscribes later', async () => {
   const { write, pending } = await aSmallGroup()
-  await write(publishReviewedNotes, checked)
+  await write(publishNotes, checked)
 
   await aSubscriber('late')
   await write(saveNotes)
@@ -199,10 +187,10 @@ it('is forgotten by saving a draft, by Stop sharing and by unpublishing', async 
 
   await write(shareNotes, checked)
   expect(await added()).toBe(4)
-  valued(await stopSharingNotes(olga, id))
+  valued(await stopSharing(olga, id))
   expect(await added()).toBe(0)
 
-  await write(publishReviewedNotes, checked)
+  await write(publishNotes, checked)
   expect(await added()).toBe(2)
   valued(await unpublishNotes(olga, id, null))
 
@@ -225,7 +213,7 @@ const refusals: [string, (group: Group) => Promise<unknown>][] = [
 
 it.each(refusals)('neither counts nor emails someone who %s', async (_way, refuse) => {
   const group = await aSmallGroup()
-  await group.write(publishReviewedNotes, checked)
+  await group.write(publishNotes, checked)
 
   await refuse(group)
 
@@ -276,7 +264,7 @@ it('waits for the daily limit, and then leaves out someone who has unsubscribed 
 it('drops what waits for the daily limit when sharing stops, also if it begins again', async () => {
   const { id, olga, write, pending } = await atTheDailyLimit()
 
-  valued(await stopSharingNotes(olga, id))
+  valued(await stopSharing(olga, id))
   await write(shareNotes)
 
   expect(await readersAfter(twoDays)).toEqual(['ana', 'wes'])

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { findNextPublishedEvent } from '#domains/events/feedback/store'
 import { readNotesEmailBacklog } from '#domains/events/notes-recipients/store-pending'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
-import { publishNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import { startNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import {
   confirmNotesRequest,
@@ -17,6 +17,7 @@ import { db, type Tx, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { changeAddress } from '#tests/integration/support/change-address'
 import { deliver, mailbox, queued, tokenIn } from '#tests/integration/support/mails'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { waitingForLocks } from '#tests/integration/support/statements'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'
@@ -43,7 +44,7 @@ async function anEventToAskAbout(...seated: Awaited<ReturnType<typeof aMember>>[
     },
     async publish(): Promise<void> {
       const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId: id } })
-      valued(await publishNotes(olga, id, { markdown: '## Clocks\n\n- They drift.', revision }))
+      valued(await publishAndSendNow(olga, id, { markdown: '## Clocks\n\n- They drift.', revision }))
       await Promise.all([emailNotesToGuests(id), emailNotesToGuests(id)])
     },
     unpublish: async () => valued(await unpublishNotes(olga, id, null)),

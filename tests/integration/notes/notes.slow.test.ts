@@ -172,7 +172,7 @@ it('lets organizers publish and unpublish', async () => {
     meetings: [{ slug, topics: [{ title: 'Clocks' }] }],
     hasOlder: false,
   })
-  expect(await unpublishNotes(organizer, eventId, { markdown: '## Clocks', revision: 1 })).toMatchObject({ ok: true })
+  expect(await unpublishNotes(organizer, eventId, null)).toMatchObject({ ok: true })
   expect(await getNotes(visitor, slug)).toBeNull()
   expect(await publishNotes(organizer, eventId, { markdown: ' ', revision: 2 })).toMatchObject({
     failure: { code: 'notes-empty', fields: { markdown: [expect.any(String)] } },
@@ -208,7 +208,7 @@ it('lets moderators write, but only organizers publish or change published notes
   await draftNotesFromBoard(eventId)
   const input = { markdown: 'Words', revision: 0 }
   for (const actor of [visitor, member])
-    for (const act of [saveNotes, publishNotes, unpublishNotes])
+    for (const act of [saveNotes, publishNotes, () => unpublishNotes(actor, eventId, null)])
       expect(await act(actor, eventId, input)).toMatchObject({ failure: { code: 'not-your-notes' } })
   expect(await startNotes(member, eventId)).toMatchObject({ failure: { code: 'not-your-notes' } })
   expect(await publishNotes(moderator, eventId, input)).toMatchObject({ failure: { code: 'organizers-only' } })
@@ -216,7 +216,7 @@ it('lets moderators write, but only organizers publish or change published notes
   await publishNotes(organizer, eventId, { ...input, revision: 1 })
   const later = { markdown: 'Other words', revision: 2 }
   expect(await saveNotes(moderator, eventId, later)).toMatchObject({ failure: { code: 'already-published' } })
-  expect(await unpublishNotes(moderator, eventId, later)).toMatchObject({ failure: { code: 'organizers-only' } })
+  expect(await unpublishNotes(moderator, eventId, null)).toMatchObject({ failure: { code: 'organizers-only' } })
 })
 
 it('refuses missing events and notes', async () => {

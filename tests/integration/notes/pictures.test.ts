@@ -3,14 +3,7 @@ import { expect, it } from 'vitest'
 import { getEvent } from '#domains/events/pages/queries'
 import { getPicture } from '#domains/events/pictures/queries'
 import { autosaveText, uploadPicture } from '#domains/notes/editing/autosave-and-history'
-import {
-  publishNotes,
-  saveNotes,
-  shareNotes,
-  startNotes,
-  stopSharingNotes,
-  unpublishNotes,
-} from '#domains/notes/editing/commands'
+import { publishNotes, saveNotes, shareNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import type { TextRef } from '#domains/notes/editing/rules'
 import { textRefOfLibraryPage } from '#domains/notes/editing/view-library-page-ref'
 import { getNotes, getNotesForEditor } from '#domains/notes/queries'
@@ -22,6 +15,7 @@ import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { pictureIdOf, pictureMarkdown } from '#lib/markdown/links'
 import { aMeeting } from '#tests/integration/support/closed-meeting'
+import { stopSharing } from '#tests/integration/support/notes'
 import { anEntry } from '#tests/integration/support/organize-commands-library'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 
@@ -71,7 +65,7 @@ it('shows the pictures of shared notes to anyone who has their address, without 
   expect(await seen()).toEqual([true, true, false])
   expect(await getPicture(visitor, pictureIdOf(photo.url), 'large')).toMatchObject({ isPublic: false })
 
-  valued(await stopSharingNotes(organizer, eventId))
+  valued(await stopSharing(organizer, eventId))
   expect(await seen()).toEqual([false, false, false])
 })
 

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { setPrivacy } from '#domains/board/privacy'
-import { publishNotes } from '#domains/notes/editing/commands'
 import { draftNotesFromBoard, updateNotesDraft } from '#domains/notes/editing/commands-draft-from-board'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import { mailTemplates } from '#domains/wire'
@@ -9,6 +8,7 @@ import { newId } from '#lib/ids'
 import { accepted, aTopic, run } from '#tests/integration/support/board'
 import { aMeeting } from '#tests/integration/support/closed-meeting'
 import { deliver } from '#tests/integration/support/mails'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { anEvent, aPerson, day, fromNow, hour } from '#tests/support/community/factories'
 
 const secret = 'Our outage'
@@ -72,7 +72,7 @@ it('emails nothing of a board’s private notes while they are in a draft, not e
 it('emails only what an organizer has published, and nothing that they edited out', async () => {
   const { eventId, organizer, revision } = await aPrivateMeeting()
   const markdown = `## Retries\n\n### Takeaways\n\n- ${published}`
-  accepted(await publishNotes(organizer, eventId, { markdown, revision }))
+  accepted(await publishAndSendNow(organizer, eventId, { markdown, revision }))
   await updateNotesDraft(eventId)
 
   const emails = await emailsAfter(eventId)

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { clearRehearsalNotes } from '#domains/board/write/rehearsal-notes'
 import {
   publishNotes,
-  publishReviewedNotes,
   saveNotes,
   saveNotesDraft,
   shareNotes,
@@ -17,6 +16,7 @@ import { getNotes, getNotesForEditor } from '#domains/notes/queries'
 import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
+import { readersOnPage, stopSharing } from '#tests/integration/support/notes'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 import { aSmallGroup, notesMailTo, readersAfter, takeaway } from './small-group.ts'
 
@@ -27,6 +27,41 @@ async function sharedNotes() {
 
   return { ...group, opens, firstKey: await group.key() }
 }
+
+describe('a stale page', () => {
+  it('doesn’t end, with Unpublish, a link that was shared since', async () => {
+    const { id, olga, write, key, opens } = await sharedNotes()
+    await write(publishNotes)
+    const seen = await readersOnPage(olga, id)
+    valued(await unpublishNotes(olga, id, seen))
+    await write(shareNotes)
+
+    expect(codeOf(await unpublishNotes(olga, id, seen))).toBe('readers-changed')
+    expect(await opens(await key())).toBe(true)
+  })
+
+  it.each([
+    ['a newer link', shareNotes, 'shared'],
+    ['published notes', publishNotes, 'published'],
+  ])('doesn’t end %s with Stop sharing', async (_, button, visibility) => {
+    const { id, olga, slug, write } = await sharedNotes()
+    const seen = await readersOnPage(olga, id)
+    for (const _twice of [1, 2]) valued(await stopSharingNotes(olga, id, seen))
+    await write(button)
+
+    expect(codeOf(await stopSharingNotes(olga, id, seen))).toBe('readers-changed')
+    expect(await getNotes(olga, slug)).toMatchObject({ visibility })
+  })
+
+  it('still works after a correction of the text', async () => {
+    const { id, olga, write, firstKey, opens } = await sharedNotes()
+    const seen = await readersOnPage(olga, id)
+    await write(saveNotes, { markdown: '## Calendars' })
+
+    valued(await stopSharingNotes(olga, id, seen))
+    expect(await opens(firstKey)).toBe(false)
+  })
+})
 
 describe('the link', () => {
   it('opens the notes for anyone, with no right to edit, and no other key does', async () => {
@@ -60,7 +95,7 @@ describe('the link', () => {
   it('ends with Stop sharing, is new after sharing again, and leads to the published notes', async () => {
     const { id, olga, write, key, firstKey, opens } = await sharedNotes()
 
-    valued(await stopSharingNotes(olga, id))
+    valued(await stopSharing(olga, id))
     expect(await opens(firstKey)).toBe(false)
 
     await write(shareNotes)
@@ -69,7 +104,6 @@ describe('the link', () => {
 
     await write(publishNotes)
     expect([await opens(firstKey), await opens(secondKey)]).toEqual([true, true])
-    expect(codeOf(await stopSharingNotes(olga, id))).toBe('edited-meanwhile')
 
     valued(await unpublishNotes(olga, id, null))
     expect(await opens(secondKey)).toBe(false)
@@ -115,7 +149,7 @@ describe('editing', () => {
 
     for (const save of [saveNotes, saveNotesDraft])
       expect(codeOf(await attempt(save, {}, mo))).toBe('already-published')
-    expect(codeOf(await stopSharingNotes(mo, id))).toBe('organizers-only')
+    expect(codeOf(await stopSharing(mo, id))).toBe('organizers-only')
     expect(valued(await getNotesForEditor(mo, id)).sharedUrl).toBeNull()
   })
 
@@ -134,7 +168,7 @@ describe('editing', () => {
   it('lets a form that was open during Stop sharing save a draft, which adds no subscribers', async () => {
     const { id, olga, write } = await sharedNotes()
     const { revision } = await db().notes.findFirstOrThrow()
-    valued(await stopSharingNotes(olga, id))
+    valued(await stopSharing(olga, id))
 
     await write(saveNotes, { revision, emailsSubscribers: true })
 
@@ -159,7 +193,7 @@ describe('the emails', () => {
     const { text } = await notesMailTo('ana')
     for (const part of [await link(), takeaway, '/feedback/']) expect(text).toContain(part)
 
-    await write(publishReviewedNotes)
+    await write(publishNotes)
     expect(await readersAfter(11)).toEqual(['ana', 'bo', 'cy', 'dee', 'wes'])
     expect((await notesMailTo('wes')).text).not.toContain('key=')
   })
@@ -175,14 +209,14 @@ describe('the emails', () => {
 
   it('stop with sharing, and bring a new link only to those who got none', async () => {
     const { id, olga, write, link } = await sharedNotes()
-    valued(await stopSharingNotes(olga, id))
+    valued(await stopSharing(olga, id))
     expect(await readersAfter(11)).toEqual([])
 
     await write(shareNotes)
     expect(await readersAfter(11)).toEqual(['ana'])
     expect((await notesMailTo('ana')).text).toContain(await link())
 
-    valued(await stopSharingNotes(olga, id))
+    valued(await stopSharing(olga, id))
     await write(shareNotes)
     expect(await readersAfter(11)).toEqual(['ana'])
   })

@@ -3,7 +3,7 @@ import { guestSetCookieHeaderOf } from '#domains/board/context/guest-cookie'
 import { getPendingNotesEmails } from '#domains/events/notes-recipients/queries'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { acceptInvitation } from '#domains/events/rsvp/invitation'
-import { publishNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import { startNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import { highlightBlocks, outcomeBlocks } from '#domains/notes/emails/mail-blocks'
 import {
@@ -20,6 +20,7 @@ import type { Event } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { renderMarkdown } from '#lib/markdown/render'
 import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/integration/support/mails'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { aSubscriber } from '#tests/integration/support/three-events'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'
 
@@ -28,7 +29,7 @@ const markdown = '## Clocks\n\n- They **drift**.'
 
 async function publish(olga: Awaited<ReturnType<typeof aMember>>, event: Event, text = markdown): Promise<void> {
   const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId: event.id } })
-  valued(await publishNotes(olga, event.id, { markdown: text, revision }))
+  valued(await publishAndSendNow(olga, event.id, { markdown: text, revision }))
 }
 
 /** A past event with notes, an organizer, and these guests. */

@@ -1,19 +1,14 @@
 import { expect, it } from 'vitest'
 import { getPendingNotesEmails } from '#domains/events/notes-recipients/queries'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
-import {
-  publishNotes,
-  publishReviewedNotes,
-  saveNotes,
-  startNotes,
-  unpublishNotes,
-} from '#domains/notes/editing/commands'
+import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { sendNotesEmailsNow } from '#domains/notes/editing/commands-emails'
 import { bringThankYouJobForward, emailNotesToGuests } from '#domains/notes/emails/commands'
 import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
 import { getThankYouPreview } from '#domains/notes/emails/queries-preview'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { aSubscriber } from '#tests/integration/support/three-events'
 import { setClock } from '#tests/season/clock'
 import { openSeasonDatabase } from '#tests/season/open-database'
@@ -51,7 +46,7 @@ async function readersAfter(minutes: number): Promise<string[]> {
 
 it('sends no email for ten minutes, which saving and closing the board don’t change', async () => {
   const { id, olga, write, ask } = await theMorningAfter()
-  await write(publishReviewedNotes, 'Clocks drift, says Zora')
+  await write(publishNotes, 'Clocks drift, says Zora')
   await ask()
   const pending = await getPendingNotesEmails(olga, id)
   expect(pending).toMatchObject({ guests: 1, others: 1, waitsUntil: expect.any(Date) })
@@ -69,11 +64,11 @@ it('sends no email for ten minutes, which saving and closing the board don’t c
 it('starts the ten minutes again with a new publication, also for emails that were queued before', async () => {
   const { id, olga, write, ask } = await theMorningAfter()
   await ask()
-  await write(publishNotes)
+  await write(publishAndSendNow)
   await emailNotesToGuests(id)
   valued(await unpublishNotes(olga, id, null))
 
-  await write(publishReviewedNotes)
+  await write(publishNotes)
 
   expect(await readersAfter(9)).toEqual([])
   expect(await readersAfter(1.1)).toEqual(['ana', 'bo'])
@@ -85,7 +80,7 @@ it('tells webhooks at once', async () => {
     data: { id: newId(), url: 'https://chat.example.org/', format: 'slack', kinds: ['notes.published'] },
   })
 
-  await write(publishReviewedNotes)
+  await write(publishNotes)
 
   expect(
     await db().$queryRaw`SELECT j."payload"->>'kind' AS "kind" FROM graphile_worker._private_jobs j
@@ -93,10 +88,9 @@ it('tells webhooks at once', async () => {
   ).toContainEqual({ kind: 'notes.published' })
 })
 
-it('sets no wait in the API, also right after unpublishing', async () => {
-  const { id, olga, write } = await theMorningAfter()
-  await write(publishReviewedNotes)
-  valued(await unpublishNotes(olga, id, null))
+it('doesn’t start the ten minutes again when published notes are published once more', async () => {
+  const { write } = await theMorningAfter()
+  await write(publishAndSendNow)
 
   await write(publishNotes)
 
@@ -106,7 +100,7 @@ it('sets no wait in the API, also right after unpublishing', async () => {
 it('sends at once with Send now, which only organizers can press for published notes', async () => {
   const { id, olga, ana, write, ask } = await theMorningAfter()
   expect(codeOf(await sendNotesEmailsNow(olga, id))).toBe('not-published')
-  await write(publishReviewedNotes)
+  await write(publishNotes)
   await ask()
   expect(codeOf(await sendNotesEmailsNow(ana, id))).toBe('organizers-only')
   expect(await readersAfter(0)).toEqual([])
@@ -121,7 +115,7 @@ it('lets thank-yous wait for the event’s end, and notes that are requested mea
   const { id, write, ask } = await theMorningAfter()
   await db().event.update({ where: { id }, data: { startsAt: fromNow(hour), endsAt: fromNow(2 * hour) } })
 
-  await write(publishReviewedNotes)
+  await write(publishNotes)
   await ask()
 
   expect(await readersAfter(9)).toEqual([])
@@ -133,7 +127,7 @@ it('shows organizers the thank-you with real headings, without tokens, and invit
   const { id, olga, ana, write } = await theMorningAfter()
   await aSubscriber('olga')
   const next = await anEvent()
-  await write(publishReviewedNotes)
+  await write(publishNotes)
 
   const { mail } = valued(await getThankYouPreview(olga, id))
 

@@ -103,7 +103,7 @@ it('shows discussed topics with their date only while the notes are published', 
   expect(await earlier(talk.eventId, 'naps'), 'not of the same meeting').toEqual([])
   await publish(talk, '## Other things', 1)
   expect(await earlier(boardId, 'sagas')).toEqual([])
-  accepted(await unpublishNotes(talk.organizer, talk.eventId, { markdown: '## Other things', revision: 2 }))
+  accepted(await unpublishNotes(talk.organizer, talk.eventId, null))
   expect(await earlier(boardId, 'naps')).toEqual([])
 })
 

@@ -3,12 +3,13 @@ import { saveOrSendMessage } from '#domains/events/messages/commands'
 import { messageBody } from '#domains/events/messages/schema'
 import { cancelRsvpAsMember, rsvpAsMember } from '#domains/events/rsvp/commands'
 import { setInvitationDeclined } from '#domains/events/rsvp/decline-invitation'
-import { publishNotes, startNotes } from '#domains/notes/editing/commands'
+import { startNotes } from '#domains/notes/editing/commands'
 import type { Actor } from '#lib/auth/actor'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { mailbox, tokenIn } from '#tests/integration/support/mails'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { day, fromNow, hour, valued } from '#tests/support/community/factories'
 
@@ -59,6 +60,6 @@ export async function endWithNotes(organizer: Actor, eventId: string, markdown =
   valued(await startNotes(organizer, eventId))
 
   const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId } })
-  valued(await publishNotes(organizer, eventId, { markdown, revision }))
+  valued(await publishAndSendNow(organizer, eventId, { markdown, revision }))
   await runDueJobs()
 }

@@ -2,7 +2,7 @@ import ical from 'ical.js'
 import { afterEach, expect, it } from 'vitest'
 import { importFile } from '#domains/import/run/commands'
 import { getOpenActions } from '#domains/notes/action-items/action-items'
-import { publishNotes, startNotes } from '#domains/notes/editing/commands'
+import { startNotes } from '#domains/notes/editing/commands'
 import { seedEmptySite } from '#domains/sample/seed'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
@@ -11,6 +11,7 @@ import { aClosedMeeting } from '#tests/integration/support/closed-meeting'
 import { exported } from '#tests/integration/support/community'
 import { openCommunity, openSample } from '#tests/integration/support/filled-sites'
 import type { Message } from '#tests/integration/support/mails'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { sendEveryMail } from '#tests/integration/support/send-every-mail'
 import { day, fromNow, hour, valued } from '#tests/support/community/factories'
 import { resetDatabase } from '#tests/support/database/database'
@@ -83,7 +84,7 @@ it('keeps notes, topics and open actions through a switch to German and back, al
   valued(await startNotes(organizer, eventId))
   const publish = async (added = '') => {
     const { markdown, revision } = await db().notes.findUniqueOrThrow({ where: { eventId } })
-    valued(await publishNotes(organizer, eventId, { markdown: markdown + added, revision }))
+    valued(await publishAndSendNow(organizer, eventId, { markdown: markdown + added, revision }))
   }
   const read = async () => ({
     notes: await db().notes.findMany({ select: { markdown: true, tree: true } }),

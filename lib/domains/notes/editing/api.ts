@@ -41,7 +41,7 @@ export const changeNotes = operation({
   tag: 'organizing',
   access: 'moderators-and-note-takers',
   summary:
-    'Begins the notes of an event, from its closed board if there is one, saves them, publishes or unpublishes them. `close-board` closes a board that is still running, which drafts the notes; note-takers may not. Only organizers publish and unpublish. Publishing also sends them to the guests with the thank-you email. Only publishing in Organize makes the emails wait ten minutes, which `send-now` ends. Notes that are shared by link in Organize are a `draft` that only organizers save, and `unpublish` stops sharing them. Send the `revision` that you read. Photos, `recordingUrl`, `slidesUrl` and `came` stay as they are unless you send them.',
+    'Begins the notes of an event, from its closed board if there is one, saves them, publishes or unpublishes them. `close-board` closes a board that is still running, which drafts the notes; note-takers may not. Only organizers publish and unpublish. Publishing also sends them to the guests with the thank-you email. Those emails wait ten minutes for corrections, unless you call `send-now`. Notes that are shared by link in Organize are a `draft` that only organizers save, and `unpublish` stops sharing them. Send the `revision` that you read. Photos, `recordingUrl`, `slidesUrl` and `came` stay as they are unless you send them.',
   byToken: true,
   params: eventParams,
   body: notesActionBody,

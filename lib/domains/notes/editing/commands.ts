@@ -25,6 +25,7 @@ import { updateNotesWithHistory } from './commands-with-history.ts'
 import {
   checkMayWriteNotes,
   checkNotChangedMeanwhile,
+  checkReadersAreAsSeen,
   checkTextFitsReaders,
   type Intent,
   invalidText,
@@ -84,14 +85,12 @@ export async function saveNotesDraft(actor: Actor, eventId: string, input: Notes
   return saveNotesWithIntent(actor, eventId, input, 'draft')
 }
 
-/** Saves and publishes notes. Publishing again keeps the date, and unpublishing clears it. */
+/**
+ * Saves and publishes notes. Their emails wait ten minutes, in which the organizer can still correct them. Publishing again
+ * keeps the date, and unpublishing clears it.
+ */
 export async function publishNotes(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
   return saveNotesWithIntent(actor, eventId, input, 'publish')
-}
-
-/** Like `publishNotes`, but the emails with the notes wait ten minutes, in which the organizer can still correct them. */
-export async function publishReviewedNotes(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
-  return saveNotesWithIntent(actor, eventId, input, 'publish-and-wait')
 }
 
 /** Saves notes, and lets anyone with their link read them. The emails wait ten minutes. Sharing again keeps the link. */
@@ -99,16 +98,20 @@ export async function shareNotes(actor: Actor, eventId: string, input: NotesInpu
   return saveNotesWithIntent(actor, eventId, input, 'share')
 }
 
-/** Ends the link to shared notes, and the emails that wait. Idempotent. */
-export async function stopSharingNotes(actor: Actor, eventId: string): Promise<Result<null>> {
+/**
+ * Ends the link to shared notes, and the emails that wait. Idempotent.
+ * @param seenReaders - the notes' `readersKey` on the page with the button
+ */
+export async function stopSharingNotes(actor: Actor, eventId: string, seenReaders: string): Promise<Result<null>> {
   if (!mayPublishNotes(actor)) return onlyOrganizersShare()
 
   return transaction(async (tx) => {
     await lockEventBeforeNotes(tx, eventId)
     const meeting = await loadNotesForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
-    if (meeting.value.notes.visibility === 'published')
-      return editConflict(t('Someone else just published these notes.'), t('Reload the page to unpublish them.'))
+
+    const isCurrent = checkReadersAreAsSeen(meeting.value.notes, seenReaders)
+    if (!isCurrent.ok) return isCurrent
 
     if (await store.markNotesUnshared(tx, eventId))
       await recordAuditEntry(tx, actor, { act: 'notes-unshared', subject: 'notes', subjectId: eventId })
@@ -117,12 +120,10 @@ export async function stopSharingNotes(actor: Actor, eventId: string): Promise<R
 }
 
 /**
- * Unpublishes notes, and saves `input` if there is one. Without `input` there is no saving and no revision check, so
- * unpublishing works even when the form’s text can't be saved.
+ * Makes published notes a draft again.
+ * @param seenReaders - the notes' `readersKey` on the page with the button. Null, as from the API, also ends sharing.
  */
-export async function unpublishNotes(actor: Actor, eventId: string, input: NotesInput | null): Promise<Result<null>> {
-  if (input) return saveNotesWithIntent(actor, eventId, input, 'unpublish')
-
+export async function unpublishNotes(actor: Actor, eventId: string, seenReaders: string | null): Promise<Result<null>> {
   return transaction(async (tx) => {
     await lockEventBeforeNotes(tx, eventId)
     const meeting = await loadNotesForEditor(tx, actor, eventId)
@@ -130,6 +131,9 @@ export async function unpublishNotes(actor: Actor, eventId: string, input: Notes
 
     const allowed = checkMayWriteNotes(actor, meeting.value.notes.visibility, 'draft')
     if (!allowed.ok) return allowed
+
+    const isCurrent = seenReaders === null ? ok(null) : checkReadersAreAsSeen(meeting.value.notes, seenReaders)
+    if (!isCurrent.ok) return isCurrent
 
     if (!(await store.markNotesUnpublished(tx, eventId, await readDatabaseTime(tx)))) return notPublished()
 
@@ -144,8 +148,6 @@ const effects = {
   save: { becomes: null, act: 'notes-saved' },
   share: { becomes: 'shared', act: 'notes-shared' },
   publish: { becomes: 'published', act: 'notes-published' },
-  'publish-and-wait': { becomes: 'published', act: 'notes-published' },
-  unpublish: { becomes: 'draft', act: 'notes-withdrawn' },
 } as const satisfies Record<Intent, { becomes: NotesVisibility | null; act: string }>
 
 /** Checks the editor and their text, stores it, and schedules the emails if the notes have readers. */
@@ -179,7 +181,7 @@ async function saveNotesWithIntent(
     if (input.addedIds) await markItemsTaken(tx, eventId, input.addedIds)
     if (input.board) await saveBoardPrivacy(tx, actor, eventId, input.board)
 
-    if (input.emailsSubscribers && becomes && becomes !== 'draft') await addSubscribers(tx, eventId)
+    if (input.emailsSubscribers && becomes) await addSubscribers(tx, eventId)
     // On every save, since some recipients may not have the notes yet, such as after an import.
     if ((becomes ?? notes.visibility) !== 'draft') await scheduleThankYouEmails(tx, eventId)
 
@@ -223,25 +225,25 @@ async function prepareChange(
   if (!extras.ok) return extras
 
   const now = await readDatabaseTime(tx)
-  const emailsWait = intent === 'publish-and-wait' || intent === 'share'
+  const getsNewReaders = becomes !== null && becomes !== notes.visibility
 
   return ok({
     text: text.value,
     extras: extras.value,
     now,
     ...(becomes && columnsFor(becomes, notes, now)),
-    ...(emailsWait && { emailsWaitUntil: new Date(+now + notesEmailWaitMs) }),
+    ...(getsNewReaders && { emailsWaitUntil: new Date(+now + notesEmailWaitMs) }),
   })
 }
 
 function columnsFor(
-  visibility: NotesVisibility,
+  visibility: 'shared' | 'published',
   before: store.SavedNotes,
   now: Date,
 ): Pick<store.NotesChange, 'status' | 'publishedAt' | 'sharedAt'> {
   if (visibility === 'shared') return { sharedAt: before.sharedAt ?? now }
 
-  return { status: visibility, publishedAt: visibility === 'published' ? (before.publishedAt ?? now) : null }
+  return { status: visibility, publishedAt: before.publishedAt ?? now }
 }
 
 /** The photos, links and attendance in the input, with each photo's size. Fails if a photo no longer exists. */

@@ -1,6 +1,6 @@
 import { mayPublishNotes } from '#domains/notes/policy'
 import { checkMayPublishNotes } from '#domains/notes/text/rules-start-and-publish'
-import type { NotesVisibility } from '#domains/notes/view'
+import { type NotesReaders, type NotesVisibility, readersKeyOf } from '#domains/notes/view'
 import type { Actor } from '#lib/auth/actor'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -8,7 +8,7 @@ import { t } from '#lib/translation/t'
 // When notes may be saved. Shared notes have readers, so they follow the rules of published ones.
 
 /** What the editor asked for. `draft` saves only while the notes are neither shared nor published. */
-export type Intent = 'draft' | 'save' | 'share' | 'publish' | 'publish-and-wait' | 'unpublish'
+export type Intent = 'draft' | 'save' | 'share' | 'publish'
 
 /** @param after - null if the save doesn't change who reads the notes */
 export function checkMayWriteNotes(actor: Actor, before: NotesVisibility, after: NotesVisibility | null): Result<null> {
@@ -57,6 +57,16 @@ export function checkNotChangedMeanwhile(notes: Saved, revision: number, intent:
 
   return editConflict(t('Someone else just saved these notes.'))
 }
+
+/** A stale page mustn't end what it never showed. A draft has nothing to end, so a second press is no conflict. */
+export function checkReadersAreAsSeen(notes: NotesReaders, seenReaders: string): Result<null> {
+  if (notes.visibility === 'draft' || readersKeyOf(notes) === seenReaders) return ok(null)
+
+  return fail('conflict', 'readers-changed', readersChangedText())
+}
+
+export const readersChangedText = (): string =>
+  t('Nothing has changed just now: someone shared or published these notes again after you opened this page.')
 
 /** A draft may have any text. Notes that have or get readers must be fit to publish. */
 export function checkTextFitsReaders(

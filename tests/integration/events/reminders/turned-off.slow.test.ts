@@ -5,7 +5,7 @@ import { sendDueInvitationsAndReminders } from '#domains/events/reminders/comman
 import { countReminders } from '#domains/events/reminders/store'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { mailBatchSize } from '#domains/mail/outbox'
-import { publishNotes, startNotes } from '#domains/notes/editing/commands'
+import { startNotes } from '#domains/notes/editing/commands'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
 import { getReminderLinkPageData } from '#domains/people/account/queries-reminder-link'
@@ -17,6 +17,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { deliver, mailbox, outbox, queued, tokenIn } from '#tests/integration/support/mails'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { aSubscriber } from '#tests/integration/support/three-events'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, day, fromNow, hour, valued } from '#tests/support/community/factories'
@@ -54,7 +55,7 @@ async function endWithNotes(olga: Member, event: Event) {
   await move(event, -day)
   valued(await startNotes(olga, event.id))
   const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId: event.id } })
-  valued(await publishNotes(olga, event.id, { markdown: '## Clocks\n\n- They drift.', revision }))
+  valued(await publishAndSendNow(olga, event.id, { markdown: '## Clocks\n\n- They drift.', revision }))
 }
 
 it('stops three reminders and the thank-you, counts none of them, and links to the switch in each', async () => {

@@ -5,7 +5,6 @@ import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/_shared/run-form'
 import {
-  formValuesAfterUnpublishing,
   handleEditorButton,
   mergeFormAfterEditConflict,
   redirectAfterTextSave,
@@ -17,7 +16,7 @@ import { mergeNotesEdit, notesToFormValues } from '#components/notes/notes-form-
 import { type FormState, type FormValues, formValues } from '#components/ui/form/form-state.ts'
 import { getTextHistory, uploadPicture } from '#domains/notes/editing/autosave-and-history'
 import {
-  publishReviewedNotes,
+  publishNotes,
   saveNotes,
   saveNotesDraft,
   shareNotes,
@@ -45,17 +44,12 @@ const reviewForm = eventIdForm.extend({
   intent: z.enum(['publish', 'share'], { error: tLater('Choose who can read these notes.') }),
 })
 const emailForm = eventIdForm.extend({ emailsSubscribers: optionalBoolean })
-const commands = {
-  draft: saveNotesDraft,
-  save: saveNotes,
-  share: shareNotes,
-  publish: publishReviewedNotes,
-  unpublish: unpublishNotes,
-}
-const done = { draft: 'saved', save: 'saved', share: 'shared', publish: 'published', unpublish: 'taken-back' }
+const takeBackForm = eventIdForm.extend({ readersKey: z.string().default('') })
+const commands = { draft: saveNotesDraft, save: saveNotes, share: shareNotes, publish: publishNotes }
+const done = { share: 'shared', publish: 'published' }
 const textRefOf = (eventId: string): TextRef => ({ textKind: 'notes', textId: eventId })
 
-/** Saves the notes. An open editor of 0.14.0 or earlier also sends the intents to share, publish and unpublish. */
+/** Saves the notes. */
 export async function writeNotes(_before: TextFormState, form: FormData): Promise<TextFormState> {
   const which = parse(eventIdForm, formValues(form))
   if (!which.ok) return { failure: which.failure, values: formValues(form) }
@@ -69,13 +63,10 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
 
   const intent = notesIntent.parse(values.intent)
   const failure = badPhoto ?? (await trySaving(eventId, intent, values))
-  if (!failure) return redirectAfterTextSave(text, values, paths.organizeNotes(eventId), done[intent])
+  if (!failure) return redirectAfterTextSave(text, values, paths.organizeNotes(eventId), 'saved')
+  if (failure.code !== 'edited-meanwhile') return { failure, values }
 
-  const refusal =
-    intent === 'unpublish' ? await unpublishAfterFailedSave(eventId, values, failure) : { failure, values }
-  if (failure.code !== 'edited-meanwhile') return refusal
-
-  return (await mergeWithSavedNotes(eventId, values, refusal.failure)) ?? refusal
+  return (await mergeWithSavedNotes(eventId, values, failure)) ?? { failure, values }
 }
 
 /** Publishes or shares the saved notes, if they still are what the review showed. */
@@ -108,7 +99,7 @@ async function leaveIfTextIsUnsaved(eventId: string): Promise<void> {
 async function trySaving(eventId: string, intent: keyof typeof commands, values: FormValues): Promise<Failure | null> {
   const input = parse(notesForm, {
     ...values,
-    board: changedPrivacySettings(values, intent !== 'draft'),
+    board: changedPrivacySettings(values),
     photos: values.photos === undefined ? undefined : picturesIn(values.photos),
   })
   if (!input.ok) return input.failure
@@ -125,10 +116,8 @@ async function trySaving(eventId: string, intent: keyof typeof commands, values:
 async function checkQuotesWereShown(
   eventId: string,
   intent: 'publish' | 'share',
-  { warnedQuotes }: FormValues,
+  { warnedQuotes = '0' }: FormValues,
 ): Promise<Result<null>> {
-  if (warnedQuotes === undefined) return ok(null)
-
   const saved = await getNotesForEditor(await currentActor(), eventId)
   if (!saved.ok || saved.value.hiddenWords.length <= Number(warnedQuotes)) return ok(null)
 
@@ -161,23 +150,6 @@ async function storeUploadedPhotos(text: TextRef, form: FormData): Promise<FormS
     values.photos = `${values.photos ?? ''}\n${pictureMarkdown({ url: url.value, alt: '' })}`.trim()
   }
   return { values, failure: null }
-}
-
-/** For an older editor: unpublishes the notes even though the form's text cannot be saved, and returns a message that says so. */
-async function unpublishAfterFailedSave(
-  eventId: string,
-  values: FormValues,
-  failure: Failure,
-): Promise<{ failure: Failure; values: FormValues }> {
-  const done = await runAction((actor) => unpublishNotes(actor, eventId, null))
-  if (!done.ok) return { failure, values }
-  refresh()
-  const message = t('The notes are unpublished, so only their editors can see them. Your changes aren’t saved yet.')
-  const savedNotes = await getNotesForEditor(await currentActor(), eventId)
-  return {
-    failure: { ...failure, message },
-    values: formValuesAfterUnpublishing(values, savedNotes.ok ? savedNotes.value.notes : null),
-  }
 }
 
 /** Creates the notes of an event. */
@@ -218,15 +190,21 @@ export async function emailReaders(_before: FormState, form: FormData): Promise<
 
 /** Ends the link to shared notes. */
 export async function stopSharing(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, eventIdForm, {
-    command: (actor, { eventId }) => stopSharingNotes(actor, eventId),
-    done: ({ eventId }) => redirectAndResetForms(paths.organizeNotes(eventId), 'unshared'),
-  })
+  return takeBack(form, stopSharingNotes, 'unshared')
 }
 
 export async function unpublish(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, eventIdForm, {
-    command: (actor, { eventId }) => unpublishNotes(actor, eventId, null),
-    done: ({ eventId }) => redirectAndResetForms(paths.organizeNotes(eventId), done.unpublish),
+  return takeBack(form, unpublishNotes, 'taken-back')
+}
+
+function takeBack(form: FormData, command: typeof stopSharingNotes, outcome: string): Promise<FormState> {
+  return runForm(form, takeBackForm, {
+    command: (actor, { eventId, readersKey }) => command(actor, eventId, readersKey),
+    done: ({ eventId }) => redirectAndResetForms(paths.organizeNotes(eventId), outcome),
+    // A new page shows who reads the notes now, and has the button that fits.
+    refused: async ({ failure, values }, { eventId }) =>
+      failure.code === 'readers-changed'
+        ? redirectAndResetForms(paths.organizeNotes(eventId), failure.code)
+        : { failure, values },
   })
 }

@@ -37,8 +37,8 @@ function TakeBack({ page: { event, notes, history, isPublished } }: PageProp): R
   if (!history.resumed || notes.visibility === 'draft') return null
 
   return isPublished ? (
-    <UnpublishForm eventId={event.id} action={unpublish} />
+    <UnpublishForm eventId={event.id} readersKey={notes.readersKey} action={unpublish} />
   ) : (
-    <StopSharingForm eventId={event.id} action={stopSharing} />
+    <StopSharingForm eventId={event.id} readersKey={notes.readersKey} action={stopSharing} />
   )
 }

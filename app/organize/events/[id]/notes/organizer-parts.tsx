@@ -52,7 +52,9 @@ export async function Result({ page }: PageProp): Promise<ReactNode> {
       next={await getWhatFollows(actor, event.id)}
     >
       <CopyableTextBox label={t('Link to these notes')} text={urlOf(page)} short>
-        {isPublished ? null : <StopSharingForm eventId={event.id} action={stopSharing} />}
+        {isPublished ? null : (
+          <StopSharingForm eventId={event.id} readersKey={page.notes.readersKey} action={stopSharing} />
+        )}
       </CopyableTextBox>
       <NotesEmailStatus
         {...{ emails, membersOnly }}
@@ -75,6 +77,7 @@ export function Menu({ page }: PageProp): ReactNode {
     <NotesMenu
       {...{ emails, isPublished, isOver, membersOnly }}
       reviewed={reviewedOf(page)}
+      readersKey={page.notes.readersKey}
       url={urlOf(page)}
       hasRecap={loaded.recap !== null && !membersOnly}
       actions={{ publish: publishOrShare, unpublish }}

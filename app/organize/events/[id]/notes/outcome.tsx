@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { eventIsDraftText } from '#components/notes/notes-readers-text.ts'
 import { FlashMessage } from '#components/ui/flash-message.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { readersChangedText } from '#domains/notes/editing/rules-saving'
 import { t } from '#lib/translation/t'
 import type { NotesPageData, PageProp } from './load-started-notes.ts'
 
@@ -25,6 +26,7 @@ function refusalsOf({ isPublished }: NotesPageData): Map<string, string> {
       'quote-withdrawn',
       t('Nothing was published or shared just now: something in these notes was hidden, changed or taken back.'),
     ],
+    ['readers-changed', readersChangedText()],
     ['unsaved', t('Nothing was published or sent. Save or discard your changes first.')],
   ])
 }
