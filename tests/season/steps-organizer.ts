@@ -4,7 +4,6 @@ import {
   cancelEvent,
   deleteDraft,
   editEvent,
-  patchEvent,
   publishEvent,
   restoreEvent,
   unpublishEvent,
@@ -93,12 +92,12 @@ export function filledIn(saved: object, change: object): object {
 
 const choices = fc.constantFrom<Choices[]>(
   {},
+  {},
   { emailInvited: true },
-  { emailInvited: true },
-  { emailInvited: true },
-  { emailInvited: true, note: 'Sorry!' },
-  { emailInvited: true, samePlace: true },
-  { emailGuests: false },
+  { emailInvited: false },
+  { note: 'Sorry!' },
+  { samePlace: true },
+  { emailGuests: false, emailInvited: false },
 )
 
 export async function edit({ world, event }: Pick<Scene, 'world' | 'event'>, change: object, choices: Choices) {
@@ -119,7 +118,7 @@ const patch = userStep(
   { change: setting, choices },
   async ({ world, event }, { change, choices }) => {
     world.choices = choices
-    const done = await patchEvent(world.organizer, event.id, undefined, eventPatchBody.parse(change), choices)
+    const done = await editEvent(world.organizer, event.id, undefined, eventPatchBody.parse(change), choices)
     if (done.ok) noteEditedFields({ world, event }, change)
     return done
   },

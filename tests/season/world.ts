@@ -151,7 +151,7 @@ export function noteChoices(world: World, earlier: StoredEvent[]): void {
       world.helpersAtCancellation.set(id, before.helpers)
     if (!before || before.revision === revision) continue
     // People with a role get the email about their role instead.
-    const untold = world.choices && !world.choices.emailInvited ? world.people.map((one) => one.id) : helpers
+    const untold = world.choices?.emailInvited === false ? world.people.map((one) => one.id) : helpers
     for (const personId of untold) world.untold.set(`${id} ${personId}`, world.time)
     if (world.choices?.emailGuests === false) world.changedQuietly.set(id, world.time)
     if (!world.choices?.samePlace || !before.place || !place) continue

@@ -4,7 +4,7 @@ import { type Failure, ok, type Result, wrongField } from '#lib/result'
 import { clockChangeError, dayAfter, localDateOf, localTimeToInstant } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 import { withRowsOf } from './rules-with.ts'
-import type { EventMode } from './schema.ts'
+import type { EventMode, TimesOfDay } from './schema.ts'
 import {
   type EventSettings,
   eventSettings,
@@ -51,28 +51,22 @@ export function startAndEndInstantsOf(event: LocalTimes): { startsAt: Date; ends
 /** The mode of an event or series, and the settings that a form or API request included. Null empties one. */
 type SentSettings = { mode: EventMode } & { [Name in SettingName]?: EventSettings[Name] | null | undefined }
 
-/**
- * The settings that keep their saved value if an edit omits them. An omitted `place`, `joinUrl` or `capacity` is
- * cleared instead, as it has been since the first release.
- */
-type KeptSettings = Omit<EventSettings, 'place' | 'joinUrl' | 'capacity'>
-type SavedSettings = Omit<KeptSettings, 'with'> & { with: unknown }
+type SavedSettings = Omit<EventSettings, 'with'> & { with: unknown }
 
 /** Merges the sent settings over the saved or default ones. Resets those that don't apply to the event's mode. */
-export function mergeSettings(sent: SentSettings, saved: SavedSettings = pickFromEachSetting('initial')): KeptSettings {
-  const before: Partial<EventSettings> = { ...saved, with: withRowsOf(saved) }
-  const all = mapSettings((name) =>
+export function mergeSettings(
+  sent: SentSettings,
+  saved: SavedSettings = pickFromEachSetting('initial'),
+): EventSettings {
+  const before = { ...saved, with: withRowsOf(saved) }
+  const merged = mapSettings((name) =>
     sent[name] === undefined ? before[name] : (sent[name] ?? eventSettings[name].initial),
   ) as EventSettings
-  const { place: _place, joinUrl: _link, capacity: _seats, ...merged } = all
-  return withUnusedSettingsReset({ ...merged, ...resolveOnlineSeatSettings(sent, saved) }, sent.mode)
-}
 
-/** Resolves `separateSeats` and `onlineSeats` together. Sending a number of online seats turns separate seats on. */
-function resolveOnlineSeatSettings({ separateSeats, onlineSeats }: SentSettings, saved: SavedSettings) {
-  if (separateSeats === false || separateSeats === null) return { separateSeats: false, onlineSeats: null }
-  if (separateSeats || onlineSeats) return { separateSeats: true, onlineSeats: onlineSeats ?? null }
-  return { separateSeats: saved.separateSeats, onlineSeats: onlineSeats === null ? null : saved.onlineSeats }
+  // Sending a number of online seats turns separate seats on.
+  const separateSeats = merged.separateSeats || (sent.separateSeats === undefined && Boolean(sent.onlineSeats))
+  const onlineSeats = separateSeats ? merged.onlineSeats : null
+  return withUnusedSettingsReset({ ...merged, separateSeats, onlineSeats }, sent.mode)
 }
 
 /** The database row for a form's input: the start and end as instants, and the summary as a sanitized syntax tree. */
@@ -87,11 +81,9 @@ export function eventRowFromInput(
     return wrongField('endTime', t('The event has to end after it starts.'))
   const summary = renderMarkdown(input.summary)
   if (!summary.ok) return wrongField('summary', summary.failure.message)
-  const { place = null, joinUrl = null, capacity = null } = input
   const { markdown, tree } = summary.value
   const when = { date, startTime, endTime, timeZone, ...times }
-  const settings = { place, joinUrl, capacity, ...mergeSettings(input) }
-  return ok({ title, summary: markdown, summaryTree: tree, mode, links, ...when, ...settings })
+  return ok({ title, summary: markdown, summaryTree: tree, mode, links, ...when, ...mergeSettings(input) })
 }
 
 const timeColumns = ['date', 'startTime', 'endTime', 'timeZone', 'startsAt', 'endsAt'] as const
@@ -111,8 +103,6 @@ export function checkHasTimeAndPlace(
   if (!startTime) return wrongField('startTime', t('The time is missing.'))
   return mode === 'online' || place ? null : wrongField('place', t('Tell people where to go.'))
 }
-
-type TimesOfDay = { startTime?: string | null | undefined; endTime?: string | null | undefined }
 
 /** An end time before the start time means the next day. */
 export function endsNextDay({ startTime, endTime }: TimesOfDay): boolean {

@@ -212,7 +212,7 @@ export function pickFromEachSetting<Part extends CommonPart>(part: Part): EachSe
   return mapSettings((name) => eventSettings[name][part]) as EachSetting<Part>
 }
 
-/** The settings as fields of a form or request. A blank or null field is emptied, and older clients leave some out. */
+/** The settings as fields of a form or request. A blank or null field is emptied, and one that is left out stays. */
 export const settingFields = mapSettings((name) => clearable(eventSettings[name].input)) as {
   [Name in SettingName]: Clearable<Definitions[Name]['input']>
 }

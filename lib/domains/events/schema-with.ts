@@ -12,7 +12,7 @@ const picture = z
 
 const offerId = id.describe('Set if the row was made from the offer of a talk. Send it back unchanged.')
 
-export const withRowInput = z.object({
+export const withRowInput = z.strictObject({
   name: label(tField('The name'), withLimits.name),
   line: optional(label(tField('The line'), withLimits.line)),
   url: optional(webAddress),

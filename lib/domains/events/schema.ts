@@ -87,7 +87,7 @@ export const rsvpBody = z.object({
 
 const guestTimeZone = optional(timeZone).catch(undefined).describe('The guest’s time zone, for times in emails.')
 
-/** What our form sends with the emailed code. Earlier releases ignored these fields, so no value is refused. */
+/** What our form sends with the emailed code. No value is refused, since that would keep a guest from their link. */
 export const confirmByCodeFields = {
   confirm: optionalBoolean
     .catch(undefined)
@@ -140,14 +140,14 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
     .describe('Gives back the moderator’s role, which `cancel` keeps. Only after canceling.'),
   z
     .object({ action: z.literal('answer'), ...answers })
-    .describe('Replaces the guest’s answers to the event’s questions.'),
+    .describe('Saves the answers that are sent. An empty string clears one.'),
   z
     .object({ action: z.literal('accept') })
     .describe('Accepts the seats offered to a guest on the waitlist, or takes free ones.'),
   z.object({ action: z.literal('party'), plusOnes }).describe('Changes the number of plus-ones.'),
   z
     .object({ action: z.literal('save'), plusOnes: optional(plusOnes), ...answers, ...nameChoiceFields })
-    .describe('Replaces all answers, and saves `plusOnes`, `named` and `alwaysNamed` if they are sent.'),
+    .describe('Saves the answers, `plusOnes`, `named` and `alwaysNamed` that are sent.'),
   z
     .object({
       action: z.literal('switch'),
@@ -231,11 +231,12 @@ export const eventBody = z.preprocess(withoutUnusedFields, eventFields.refine(ha
 export type EventInput = z.output<typeof eventBody>
 
 /** Time and place are optional, as the event may be past. `checkHasTimeAndPlace` requires them for upcoming events. */
-export const anyEventFields = { ...eventFields.shape, startTime: optional(timeOfDay), endTime: optional(timeOfDay) }
+export const anyEventFields = { ...eventFields.shape, startTime: clearable(timeOfDay), endTime: clearable(timeOfDay) }
+
+export type TimesOfDay = { startTime?: string | null | undefined; endTime?: string | null | undefined }
 
 /** Whether an event has both a start and an end, or neither. */
-export const hasBothTimes = (event: { startTime?: string | undefined; endTime?: string | undefined }): boolean =>
-  !event.startTime === !event.endTime
+export const hasBothTimes = (event: TimesOfDay): boolean => !event.startTime === !event.endTime
 export const timeMissing = {
   path: ['endTime'],
   error: tLater('Enter both a start and an end. A past event can have neither.'),
@@ -258,13 +259,20 @@ export const eventParams = z.object({ eventId: id })
 
 export const seriesParams = z.object({ seriesId: id })
 
-export const eventPatch = z
-  .strictObject({
-    ...eventFields.shape,
-    summary: clearable(eventFields.shape.summary.unwrap()),
-    links: clearable(eventFields.shape.links.unwrap()),
-  })
-  .partial()
+/** The texts that an edit can empty, besides the settings. */
+export const clearableTexts = {
+  summary: clearable(eventFields.shape.summary.unwrap()),
+  links: clearable(eventFields.shape.links.unwrap()),
+}
 
-/** The fields that a partial edit changes. Null empties one. */
-export type EventPatch = z.output<typeof eventPatch>
+/** Unknown fields are refused, or a misspelled one would do nothing. */
+export const eventEdit = z.strictObject({ ...anyEventFields, ...clearableTexts }).partial()
+
+/** The fields that an edit changes. Null empties one. */
+export type EventEdit = z.output<typeof eventEdit>
+
+/** A field that a request may send back as `GET` returned it. */
+export const readOnlyField = z
+  .unknown()
+  .optional()
+  .describe('Ignored when creating. An edit may send it back unchanged.')

@@ -37,7 +37,7 @@ function eventRowOf(event: Seed & Times): CompleteEvent {
   return {
     ...{ id, slug, title, summary, summaryTree, mode, links, status: 'published', revision: 1 },
     ...{ date, startTime, endTime, timeZone, startsAt, endsAt },
-    ...{ place, joinUrl: null, capacity: null, ...mergeSettings({ mode }) },
+    ...mergeSettings({ mode, place }),
   }
 }
 

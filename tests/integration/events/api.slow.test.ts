@@ -14,6 +14,7 @@ import { db } from '#lib/db/client'
 import type { Handler } from '#lib/http/handler/api-operation'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
+import { aClosedMeeting } from '#tests/integration/support/closed-meeting'
 import { deliver, jobs, mailbox, outbox } from '#tests/integration/support/mails'
 import { aSubscriber, threeEvents } from '#tests/integration/support/three-events'
 import { aMember, anEvent, valued } from '#tests/support/community/factories'
@@ -83,9 +84,9 @@ it('announces an event to subscribers, once', async () => {
 })
 
 it.each([
-  [{}, 0],
-  [{ emailInvited: true }, 5],
-])('emails invited people about changes only if asked to: %o', async (choice, emails) => {
+  [{}, 5],
+  [{ emailInvited: false }, 0],
+])('emails invited people about changes unless asked not to: %o', async (choice, emails) => {
   await db().person.update({ where: { id: olga.id }, data: { email: 'planner@example.org' } })
   const { id: seriesId, first: eventId } = await threeEvents()
   await db().invitation.create({ data: { eventId, email: (await aSubscriber('sue')).email } })
@@ -147,7 +148,9 @@ describe('a scheduled message', () => {
   async function schedule(eventId: string) {
     const text = { subject: 'Bring a mug', markdown: 'We have no cups.', going: true }
     const later = { date: '2099-01-07', time: '09:00' }
-    expect(await ask(message.POST, { eventId, messageId: newId() }, { action: 'send', ...text, ...later })).toBeNull()
+    const id = newId()
+    expect(await ask(message.POST, { eventId, messageId: id }, { action: 'send', ...text, ...later })).toBeNull()
+    return { id, eventId, subject: text.subject }
   }
 
   async function aSeriesWithGuest() {
@@ -157,7 +160,7 @@ describe('a scheduled message', () => {
 
     const replace = async (route: typeof written | typeof oneSeries, change: object) => {
       const read = (await ask(route.GET, { seriesId, eventId })) as object
-      expect(await ask(route.POST, { seriesId, eventId }, { ...read, ...change })).toBeNull()
+      return ask(route.POST, { seriesId, eventId }, { ...read, ...change })
     }
     const edits = {
       patch: (change: object) => ask(written.PATCH, { eventId }, change),
@@ -171,31 +174,33 @@ describe('a scheduled message', () => {
 
   describe.each(['patch', 'replacement', 'series edit'] as const)('after a %s', (how) => {
     it.each([
-      ['stays', { place: 'Main Street 12' }, {}],
-      ['stays', { place: '9 Elm Road' }, { samePlace: false }],
-      ['stays', { mode: 'hybrid' }, {}],
+      ['stays', { place: 'Main Street 12' }, { samePlace: true }],
+      ['stays', { capacity: 5 }, {}],
+      ['stops', { place: '9 Elm Road' }, {}],
+      ['stops', { mode: 'hybrid' }, {}],
       ['stops', { startTime: '17:00' }, {}],
     ])('%s for %j %j', async (outcome, change, choices) => {
       const { eventId, edits } = await aSeriesWithGuest()
-      await schedule(eventId)
+      const scheduled = await schedule(eventId)
 
-      await edits[how]({ ...change, ...choices })
+      const answer = await edits[how]({ ...change, ...choices })
 
+      expect(Object(answer).stoppedMessages).toEqual(outcome === 'stays' ? undefined : [scheduled])
       expect(await ask(written.GET, { eventId })).toMatchObject(change)
       expect(await countScheduled()).toBe(outcome === 'stays' ? 1 : 0)
     })
   })
 
-  it('stays when a restored event gets the new place of its series', async () => {
+  it('stops when a restored event gets the new place of its series', async () => {
     const { eventId, edits } = await aSeriesWithGuest()
     expect(await ask(status.POST, { eventId }, { action: 'cancel', reason: 'The room is closed.' })).toBeNull()
     await edits['series edit']({ place: '9 Elm Road' })
-    await schedule(eventId)
+    const scheduled = await schedule(eventId)
 
-    expect(await ask(status.POST, { eventId }, { action: 'restore' })).toBeNull()
+    expect(await ask(status.POST, { eventId }, { action: 'restore' })).toEqual({ stoppedMessages: [scheduled] })
 
     expect(await ask(written.GET, { eventId })).toMatchObject({ place: '9 Elm Road' })
-    expect(await countScheduled()).toBe(1)
+    expect(await countScheduled()).toBe(0)
   })
 })
 
@@ -228,11 +233,15 @@ it('saves how to get into the place, and keeps its photo until it is removed', a
   })
   expect(await ask(place.POST, which, { ...known, picture: dot })).toBe('invalid')
   expect(await ask(place.POST, which, { ...known, picture: dot, alt: 'A blue door' })).toBeNull()
-  expect(await ask(place.POST, which, { ...known, doorCode: '0815' })).toBeNull()
+  expect(await ask(place.POST, which, { doorCode: '0815' })).toBeNull()
   const photo = { url: expect.any(String), alt: 'A blue door', width: 1, height: 1 }
   expect(await ask(place.GET, which)).toEqual({ place: where, ...known, doorCode: '0815', photo, revision: 2 })
   expect(await ask(place.POST, which, { ...known, removePhoto: true })).toBeNull()
   expect(await ask(place.GET, which)).toMatchObject({ ...known, photo: null })
+  expect(await ask(place.POST, which, { directions: '' })).toBeNull()
+  expect(await ask(place.GET, which)).toMatchObject({ ...known, directions: '' })
+  expect(await ask(place.POST, which, { doorCode: null })).toBeNull()
+  expect(await ask(place.GET, which)).toMatchObject({ doorCode: null })
   expect(await ask(place.POST, { eventId: online.id }, known)).toBe('no-place')
   expect(await ask(place.POST, which, { picture: 'AAAA', alt: 'Nothing' })).toBe('not-a-picture')
 })
@@ -240,9 +249,10 @@ it('saves how to get into the place, and keeps its photo until it is removed', a
 it('copies an event with its cover picture, also into a series', async () => {
   const event = await anEvent({ date: '2099-07-09' })
   expect(await ask(cover.POST, { eventId: event.id }, { action: 'save', picture: dot, alt: 'A table' })).toBeNull()
-  const { id, slug, status, revision, ...fields } = (await ask(written.GET, { eventId: event.id })) as EditableEvent
+  const read = (await ask(written.GET, { eventId: event.id })) as EditableEvent
+  const copy = (await ask(events.POST, {}, { ...read, copyOf: event.id, date: '2099-08-13' })) as { id: string }
+  const { slug, status, date, links, ...fields } = read
   const again = { ...fields, copyOf: event.id }
-  const copy = (await ask(events.POST, {}, { ...again, date: '2099-08-13' })) as { id: string }
   const monthly = { repeat: 'second', weekday: 'TH', from: '2099-09-01', ahead: 1, publishes: false }
   const { id: seriesId } = (await ask(series.POST, {}, { ...again, ...monthly })) as { id: string }
   const copies = await db().event.findMany({ where: { OR: [{ id: copy.id }, { seriesId }] } })
@@ -283,17 +293,35 @@ it('closes the board that the notes wait for', async () => {
   expect(await ask(notes.GET, which)).toMatchObject({ notes: { status: 'draft' } })
 })
 
-it('ends the wait of the emails with published notes', async () => {
+it('lets the emails with published notes wait ten minutes, until send-now', async () => {
   const past = await anEvent({ startsAt: new Date('2026-01-01T10:00Z'), endsAt: new Date('2026-01-01T11:00Z') })
   const which = { eventId: past.id }
   await ask(notes.POST, which, { action: 'begin' })
   expect(await ask(notes.POST, which, { action: 'send-now' })).toBe('not-published')
   await ask(notes.POST, which, { action: 'publish', revision: 0, markdown: 'Words.' })
-  await db().notes.updateMany({ data: { emailsWaitUntil: new Date('2099-01-01') } })
+  const { emailsWaitUntil, publishedAt } = await db().notes.findFirstOrThrow()
+  expect(Number(emailsWaitUntil) - Number(publishedAt)).toBe(10 * 60_000)
 
   expect(await ask(notes.POST, which, { action: 'send-now' })).toBeNull()
 
   expect(await db().notes.findFirst()).toMatchObject({ emailsWaitUntil: null })
+})
+
+it.each([
+  [{}, true],
+  [{ board: { chathamHouse: true } }, true],
+  [{ board: { notesHidden: false } }, false],
+])('makes the board’s own notes private on publishing, as the review does: %j', async (choice, notesHidden) => {
+  const { eventId } = await aClosedMeeting()
+  await db().event.update({ where: { id: eventId }, data: { notesHidden: false } })
+  const publish = (revision: number, more: object) =>
+    ask(notes.POST, { eventId }, { action: 'publish', revision, markdown: 'Reviewed.', ...more })
+  await ask(notes.POST, { eventId }, { action: 'begin' })
+
+  expect(await publish(0, choice)).toBeNull()
+  expect(await publish(1, {}), 'a correction').toBeNull()
+
+  expect(await db().event.findUnique({ where: { id: eventId } })).toMatchObject({ notesHidden })
 })
 
 it('saves notes of the greatest length in any script', async () => {

@@ -7,16 +7,16 @@ import { getEventsPage, getUpcomingEvents } from '#domains/events/lists/queries'
 import { getEvent, getMyRsvps, getNextEvent } from '#domains/events/pages/queries'
 import { listSeries } from '#domains/events/recurrence/store'
 import { requestRsvp, rsvpAsMember } from '#domains/events/rsvp/commands'
-import { eventBody } from '#domains/events/schema'
 import { createSeries } from '#domains/events/series/commands'
 import { getSeriesForOrganizer } from '#domains/events/series/queries'
-import { publishNotes, startNotes } from '#domains/notes/editing/commands'
+import { startNotes } from '#domains/notes/editing/commands'
 import { getTurnout } from '#domains/notes/feedback/turnout'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { accepted, aGuest, aMember, aTopic, codeOf, run } from '#tests/integration/support/board'
 import { actorOf } from '#tests/integration/support/closed-meeting'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { anEvent, aMember as aSignedIn, day, fromNow, hour } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
@@ -35,6 +35,14 @@ async function twoEvents() {
 const idsOf = (events: readonly { id: string }[]) => events.map(({ id }) => id)
 const rowOf = (id: string) => db().event.findUniqueOrThrow({ where: { id } })
 const mailKinds = async () => (await db().outgoingMail.findMany()).map(({ kind }) => kind)
+const nextWeek = {
+  date: fromNow(7 * day)
+    .toISOString()
+    .slice(0, 10),
+  startTime: '18:00',
+  endTime: '19:00',
+  timeZone: 'UTC',
+}
 const wish = { name: 'Cy', email: 'cy@example.org' }
 
 describe('closing the board during the event', () => {
@@ -81,7 +89,7 @@ describe('closing the board during the event', () => {
     accepted(await rsvpAsMember(await aSignedIn('Ana'), running.id))
     accepted(await startNotes(organizer, running.id))
     await close()
-    accepted(await publishNotes(organizer, running.id, { markdown: '## Tea', revision: 0 }))
+    accepted(await publishAndSendNow(organizer, running.id, { markdown: '## Tea', revision: 0 }))
     accepted(await run(olga.claim, running.id, { type: 'reopen' }))
     await runDueJobs()
     expect(await mailKinds()).not.toContain('event-thanks')
@@ -93,22 +101,53 @@ describe('closing the board during the event', () => {
   it('no longer ends an event that is then moved to a later day, where no one has come yet', async () => {
     const { running, organizer, close } = await twoEvents()
     accepted(await rsvpAsMember(await aSignedIn('Ana'), running.id))
-    await db().rsvp.updateMany({ data: { cameAt: new Date() } })
-    await db().walkIn.create({ data: { id: newId(), eventId: running.id, name: 'Ben', cameAt: new Date() } })
     const cy = await aGuest(running.id, 'Cy')
     await close()
     accepted(await run(cy, running.id, { type: 'rate', value: 1 }))
-    const date = fromNow(7 * day)
-      .toISOString()
-      .slice(0, 10)
-    const times = { date, startTime: '18:00', endTime: '19:00', timeZone: 'UTC' }
-    const input = eventBody.parse({ title: running.title, mode: 'in-person', place: 'Room 1', ...times })
-    accepted(await editEvent(organizer, running.id, running.revision, input))
-    expect((await rowOf(running.id)).overAt).toEqual(new Date(`${date}T19:00Z`))
+    accepted(await editEvent(organizer, running.id, running.revision, nextWeek))
+    expect((await rowOf(running.id)).overAt).toEqual(new Date(`${nextWeek.date}T19:00Z`))
     expect(await mailKinds()).toContain('event-changed')
     await runDueJobs()
     expect(await db().participant.findFirst({ where: { name: 'Cy' } })).toMatchObject({ attended: false, rating: null })
     expect(await db().rsvp.findMany()).toMatchObject([{ status: 'going', cameAt: null }])
+  })
+})
+
+describe.each(
+  Object.entries({
+    async 'a guest was checked in'(eventId: string) {
+      accepted(await rsvpAsMember(await aSignedIn('Ana'), eventId))
+      await db().rsvp.updateMany({ data: { cameAt: new Date() } })
+    },
+    async 'a walk-in was added'(eventId: string) {
+      await db().walkIn.create({ data: { id: newId(), eventId, name: 'Ben', cameAt: new Date() } })
+    },
+    async 'a topic was discussed'(eventId: string) {
+      const id = await aTopic(await aGuest(eventId), eventId)
+      await db().topic.updateMany({ where: { id }, data: { status: 'discussed' } })
+    },
+  }),
+)('an event at which %s', (_, meet) => {
+  it.each(['its board was closed early', 'its time has passed'])('stays in the past once %s', async (how) => {
+    const { running, organizer, close } = await twoEvents()
+    await meet(running.id)
+    const yesterday = { startsAt: fromNow(-day), endsAt: fromNow(hour - day) }
+    await (how === 'its time has passed' ? db().event.update({ where: { id: running.id }, data: yesterday }) : close())
+    const before = await rowOf(running.id)
+
+    expect(await editEvent(organizer, running.id, undefined, nextWeek)).toMatchObject({
+      failure: { fields: { date: [expect.stringContaining('Copy event')] } },
+    })
+    expect(await rowOf(running.id)).toEqual(before)
+  })
+
+  it('can be postponed until it is over, and its check-ins then start again', async () => {
+    const { running, organizer } = await twoEvents()
+    await meet(running.id)
+
+    accepted(await editEvent(organizer, running.id, undefined, nextWeek))
+
+    expect(await db().rsvp.count({ where: { cameAt: { not: null } } })).toBe(0)
     expect(await db().walkIn.count()).toBe(0)
   })
 })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { resumeSeries, takeSeriesBreak } from '#domains/events/breaks/commands'
 import { answerStillMeeting } from '#domains/events/breaks/commands-quiet'
-import { cancelEvent, patchEvent, publishEvent } from '#domains/events/edit/commands'
+import { cancelEvent, editEvent, publishEvent } from '#domains/events/edit/commands'
 import { addDays } from '#domains/events/recurrence/rules-event-dates'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { editSeries, publishSeriesDrafts, skipSeriesDate } from '#domains/events/series/commands'
@@ -73,7 +73,7 @@ it('tells a chat of each of two edits that wait for the worker, and nothing of o
 
 it('tells a chat of a date that moves, and not of those that get its number', async () => {
   const { olga, chat, program, dates } = await scene()
-  valued(await patchEvent(olga, dates[0].id, undefined, { date: addDays(dates[0].date, 15) }))
+  valued(await editEvent(olga, dates[0].id, undefined, { date: addDays(dates[0].date, 15) }))
 
   expect(await chat.news()).toEqual([
     ['Updated: Tea #3', expect.stringMatching(/^Friday/), 'Room 1', expect.any(String)],

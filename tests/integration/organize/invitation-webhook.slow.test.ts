@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { cancelEvent, patchEvent, publishEvent, restoreEvent, unpublishEvent } from '#domains/events/edit/commands'
+import { cancelEvent, editEvent, publishEvent, restoreEvent, unpublishEvent } from '#domains/events/edit/commands'
 import { announceEvent, startAllDueAnnouncements } from '#domains/events/invitations/commands'
 import { getAnnouncement } from '#domains/events/invitations/queries'
 import { getSocialMediaPosts } from '#domains/events/invitations/queries-social-post'
@@ -98,7 +98,7 @@ it('fires with the first invitation, and not with a test, a second round, a move
 
   await aSubscriber('tom')
   valued(await announceEvent(olga, event.id, { action: 'send-late' }))
-  valued(await patchEvent(olga, event.id, undefined, { date: addDays(event.date, 30) }))
+  valued(await editEvent(olga, event.id, undefined, { date: addDays(event.date, 30) }))
   valued(await cancelEvent(olga, event.id, 'Snow'))
   valued(await restoreEvent(olga, event.id))
   await startAllDueAnnouncements()

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { createEvent, publishEvent } from '#domains/events/edit/commands'
 import { getEditableEvent, getGuestList } from '#domains/events/edit/queries'
-import { eventEditBody } from '#domains/events/edit/schema'
+import { eventPostBody } from '#domains/events/edit/schema'
 import { addGuest, removeGuest } from '#domains/events/guests/commands'
 import { eventBody } from '#domains/events/schema'
 import { getAccessTokens, makeAccessToken, revokeAccessToken } from '#domains/people/account/access-tokens'
@@ -71,11 +71,19 @@ it('leaves other credentials in the Authorization header alone', () => {
 
 it('returns an event in the form in which an edit takes it back', async () => {
   const olga = await aMember('Olga', 'organizer')
-  const { id } = valued(await createEvent(olga, eventBody.parse(typed)))
+  const { id, slug } = valued(await createEvent(olga, eventBody.parse(typed)))
   const written = valued(await getEditableEvent(olga, id))
   expect(written).toMatchObject({ ...typed, revision: 0, status: 'draft' })
   const none = { wantedModerators: 0, wantedNoteTakers: 0, wantedHosts: 0, wantedSpeakers: 0 }
-  expect(eventEditBody.parse(written)).toEqual({ ...eventBody.parse(typed), ...none, revision: 0 })
+  expect(eventPostBody.parse(written)).toEqual({
+    ...eventBody.parse(typed),
+    summary: null,
+    ...none,
+    id,
+    slug,
+    status: 'draft',
+    revision: 0,
+  })
   expect(codeOf(await getEditableEvent(await aMember('Ana'), id))).toBe('organizers-only')
 })
 

@@ -6,11 +6,11 @@ import {
   createEvent,
   deleteDraft,
   editEvent,
-  patchEvent,
   publishEvent,
   restoreEvent,
   unpublishEvent,
 } from '#domains/events/edit/commands'
+import { editEventByRequest } from '#domains/events/edit/commands-api'
 import { announceEvent } from '#domains/events/invitations/commands'
 import {
   cancelScheduledMessage,
@@ -33,6 +33,7 @@ import {
   restoreSeriesDate,
   skipSeriesDate,
 } from '#domains/events/series/commands'
+import { editSeriesByRequest } from '#domains/events/series/commands-api'
 import { deleteSeries, endSeries } from '#domains/events/series/commands-end'
 import { addPerson } from '#domains/import/people/commands-add-person'
 import {
@@ -45,14 +46,13 @@ import {
 import { setEmailsPerDay } from '#domains/mail/daily-limit'
 import {
   publishNotes,
-  publishReviewedNotes,
   saveNotes,
   saveNotesDraft,
   shareNotes,
   startNotes,
-  stopSharingNotes,
   unpublishNotes,
 } from '#domains/notes/editing/commands'
+import { runNotesAction } from '#domains/notes/editing/commands-api'
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
 import { emailNotes, sendNotesEmailsNow } from '#domains/notes/editing/commands-emails'
 import { blockAddress, blockPerson, unblockPerson } from '#domains/organize/commands-block-person'
@@ -80,6 +80,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import type { Result } from '#lib/result'
+import { stopSharing } from '#tests/integration/support/notes'
 import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
 import { guestCommands } from './organize-commands-guests.ts'
@@ -157,9 +158,9 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => editEvent(actor, id, revision, input)
     return { run, act: 'event-edited', subjectId: id, again: 'edited-meanwhile' }
   },
-  patchEvent: async () => {
+  editEventByRequest: async () => {
     const { id, revision } = await anEvent()
-    const run = (actor: Actor) => patchEvent(actor, id, revision, { title: 'Tea' })
+    const run = (actor: Actor) => editEventByRequest(actor, id, { revision, title: 'Tea' }, 'refused')
     return { run, act: 'event-edited', subjectId: id, again: 'edited-meanwhile' }
   },
   publishEvent: async () => {
@@ -299,6 +300,11 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   editSeries: async () => {
     const { id } = await aSeries()
     const run = (actor: Actor) => editSeries(actor, id, 0, seriesInput())
+    return { run, act: 'series-edited', subjectId: id, again: 'edited-meanwhile' }
+  },
+  editSeriesByRequest: async () => {
+    const { id } = await aSeries()
+    const run = (actor: Actor) => editSeriesByRequest(actor, id, { revision: 0, title: 'Tea' })
     return { run, act: 'series-edited', subjectId: id, again: 'edited-meanwhile' }
   },
   publishSeriesDrafts: async () => {
@@ -500,9 +506,9 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => publishNotes(actor, id, text)
     return { run, act: 'notes-published', subjectId: id, again: 'edited-meanwhile' }
   },
-  publishReviewedNotes: async () => {
+  runNotesAction: async () => {
     const { id, text } = await pastNotes()
-    const run = (actor: Actor) => publishReviewedNotes(actor, id, text)
+    const run = (actor: Actor) => runNotesAction(actor, id, { action: 'publish', ...text })
     return { run, act: 'notes-published', subjectId: id, again: 'edited-meanwhile' }
   },
   shareNotes: async () => {
@@ -517,7 +523,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   stopSharingNotes: async () => {
     const { id } = await pastNotes()
     await db().notes.updateMany({ data: { fromBoard: false, sharedAt: new Date() } })
-    return { run: (actor) => stopSharingNotes(actor, id), act: 'notes-unshared', subjectId: id, again: 'ok' }
+    return { run: (actor) => stopSharing(actor, id), act: 'notes-unshared', subjectId: id, again: 'ok' }
   },
   emailNotes: async () => {
     const { id } = await pastNotes('published')
@@ -532,8 +538,8 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     return { run: (actor) => sendNotesEmailsNow(actor, id), act: 'notes-sent-now', subjectId: id, again: 'ok' }
   },
   unpublishNotes: async () => {
-    const { id, text } = await pastNotes('published')
-    const run = (actor: Actor) => unpublishNotes(actor, id, text)
-    return { run, act: 'notes-withdrawn', subjectId: id, again: 'edited-meanwhile' }
+    const { id } = await pastNotes('published')
+    const run = (actor: Actor) => unpublishNotes(actor, id, null)
+    return { run, act: 'notes-withdrawn', subjectId: id, again: 'not-published' }
   },
 }

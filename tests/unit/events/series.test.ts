@@ -153,10 +153,7 @@ it('keeps the settings that someone edited on an event, and no place for an onli
     summary: '',
     ...when,
     mode: 'online',
-    place: null,
-    joinUrl: 'https://example.org/own',
-    capacity: 20,
-    ...mergeSettings({ mode: 'online' }),
+    ...mergeSettings({ mode: 'online', joinUrl: 'https://example.org/own', capacity: 20 }),
   }
   const schedule = { rule: 'FREQ=WEEKLY;BYDAY=FR', firstDate: '2027-01-01' }
   const series = { ...event, ...schedule, startTime: '17:00', mode: 'in-person', place: 'Library', joinUrl: null }

@@ -33,7 +33,7 @@ export async function withdraw(_before: FormState, form: FormData): Promise<Form
   return runForm(form, eventIdForm, {
     command: (actor, { id }) => unpublishEvent(actor, id),
     done: ({ id }, { stopped }) =>
-      redirect(`${paths.organizeEvent(id)}?done=${stopped ? 'withdrawn-stopped' : 'withdrawn'}`),
+      redirect(`${paths.organizeEvent(id)}?done=${stopped.length > 0 ? 'withdrawn-stopped' : 'withdrawn'}`),
   })
 }
 

@@ -141,12 +141,12 @@ const isNewWithoutDays = ({ from, backOn, needsPreview }: BreakInput) => !from &
 /** Returns the preview if the organizer still has to see it, and null once the break is saved. */
 async function previewOrTakeBreak(actor: Actor, input: BreakInput): Promise<Result<BreakWithDaysPreview | null>> {
   const { id, from, backOn, reason, seen } = input
-  if (isNewWithoutDays(input)) return takeSeriesBreak(actor, id, { reason, emailInvited: true })
+  if (isNewWithoutDays(input)) return takeSeriesBreak(actor, id, { reason })
 
   const preview = await previewBreakWithDays(actor, id, { from, backOn })
   if (!preview.ok || seen !== JSON.stringify(preview.value)) return preview
 
-  return takeSeriesBreak(actor, id, { from, backOn, reason, emailInvited: true, clearsDays: true })
+  return takeSeriesBreak(actor, id, { from, backOn, reason, clearsDays: true })
 }
 
 /** Ends the break of a series. */

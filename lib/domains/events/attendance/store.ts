@@ -54,8 +54,17 @@ const attendanceByCheckInOrLink = Prisma.sql`(${walkInsAndPlusOnes}
 export const hasAttendance: Prisma.Sql = Prisma.sql`(${attendanceByCheckInOrLink} > 0
   OR EXISTS (SELECT FROM "Participant" a WHERE a."boardId" = e."id" AND (a."attended" OR a."attendedEarly" OR a."rating" IS NOT NULL)))`
 
-const boardHasDiscussion = Prisma.sql`(EXISTS (SELECT FROM "Line" l WHERE l."boardId" = e."id")
-  OR EXISTS (SELECT FROM "Topic" t WHERE t."boardId" = e."id" AND t."status" IN ('discussing', 'discussed')))`
+const hasDiscussedTopic = Prisma.sql`EXISTS (
+  SELECT FROM "Topic" t WHERE t."boardId" = e."id" AND t."status" IN ('discussing', 'discussed'))`
+
+const boardHasDiscussion = Prisma.sql`(EXISTS (SELECT FROM "Line" l WHERE l."boardId" = e."id") OR ${hasDiscussedTopic})`
+
+/** Whether anyone was checked in, at the door or by their link to the call, or a topic was discussed. */
+export async function hasCheckInOrDiscussion(tx: Tx, eventId: string): Promise<boolean> {
+  const found = await tx.$queryRaw<unknown[]>`
+    SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND (${attendanceByCheckInOrLink} > 0 OR ${hasDiscussedTopic})`
+  return found.length > 0
+}
 
 /** SQL: whether someone joined the call of event `e`, and someone else took part on its board. */
 const metAcrossCallAndBoard = Prisma.sql`EXISTS (SELECT FROM "Rsvp" c JOIN "Participant" a ON a."boardId" = c."eventId"

@@ -62,7 +62,7 @@ export async function answerStillMeeting(
     if (!locked.series.quietSince) return ok({ isOnBreak: activityOf(locked.series, locked.now) === 'on-break' })
 
     if (answer === 'carry-on') await carryOn(tx, actor, id, locked.now)
-    else await replaceBreak(tx, actor, locked, openBreak(locked.now), { emailInvited: true })
+    else await replaceBreak(tx, actor, locked, openBreak(locked.now))
     return ok({ isOnBreak: answer === 'take-break' })
   }, longTransaction)
 }

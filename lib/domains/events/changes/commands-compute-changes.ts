@@ -1,30 +1,25 @@
+import { hasCheckInOrDiscussion } from '#domains/events/attendance/store'
 import { applySeriesSettings } from '#domains/events/recurrence/rules-inherited-settings'
 import { lockSeriesOfEvent } from '#domains/events/recurrence/store'
 import { eventIsCanceled, noSuchEvent } from '#domains/events/rules'
 import { hasSameLocalTimes, keepUncorrectedInstants } from '#domains/events/rules-corrected-times'
-import {
-  checkDaylightSavingTimes,
-  checkHasTimeAndPlace,
-  eventRowFromInput,
-  mergeSettings,
-} from '#domains/events/rules-event-row'
-import { completePartialEdit } from '#domains/events/rules-partial-edit'
-import type { AnyEventInput, EventInput, EventPatch } from '#domains/events/schema'
+import { checkDaylightSavingTimes, checkHasTimeAndPlace, eventRowFromInput } from '#domains/events/rules-event-row'
+import { completeEventEdit } from '#domains/events/rules-partial-edit'
+import type { EventEdit } from '#domains/events/schema'
 import type { LockedSeats } from '#domains/events/seats-and-waitlist/commands'
 import { hasGuests } from '#domains/events/seats-and-waitlist/rules'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
-import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
+import { editConflict, fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { computeSeriesTitleNumbers, listTitlesWithSamePrefix } from './commands-title-numbers.ts'
 import type { Change } from './rules.ts'
-import { checkMayCancelOrRestore, checkReschedule } from './rules-reschedule-and-cancel.ts'
+import { type Affected, checkMayCancelOrRestore, checkReschedule } from './rules-reschedule-and-cancel.ts'
 import { readDependentRecordKinds } from './store-dependent-records.ts'
 
-type Edit =
-  | { action: 'edit'; revision: number; input: EventInput | AnyEventInput }
-  | { action: 'patch'; revision: number | undefined; input: EventPatch }
+/** Without a `revision`, the edit applies to the event as it is now. */
+type Edit = { action: 'edit'; revision: number | undefined; input: EventEdit }
 
 export type ChangeRequest =
   | Edit
@@ -45,7 +40,7 @@ export async function lockAndComputeEventChanges(
   if (!seats) return noSuchEvent()
   const change =
     'input' in request
-      ? editRequestToChange(seats, request, hasGuests(seats.plan) || (await hasSentInvitations(tx, id)))
+      ? editRequestToChange(seats, request, await readWhoIsAffected(tx, seats))
       : statusRequestToChange(seats, request, series, series ? await listTitlesWithSamePrefix(tx, series.title) : [])
   if (!change.ok) return change
   if (!change.value) return ok([])
@@ -54,28 +49,33 @@ export async function lockAndComputeEventChanges(
   return ok((await computeSeriesTitleNumbers(tx, series, seats.now, { changes: [change.value] })).changes)
 }
 
-async function hasSentInvitations(tx: Tx, id: string): Promise<boolean> {
-  return (await readDependentRecordKinds(tx, [id])).get(id)?.includes('invitations') ?? false
+async function readWhoIsAffected(tx: Tx, { event: { id }, plan }: LockedSeats): Promise<Affected> {
+  const dependencies = (await readDependentRecordKinds(tx, [id])).get(id) ?? []
+  return {
+    hasAudience: hasGuests(plan) || dependencies.includes('invitations'),
+    tookPlace: await hasCheckInOrDiscussion(tx, id),
+  }
 }
 
-function editRequestToChange({ event, now }: LockedSeats, request: Edit, hasAudience: boolean): Result<Change> {
-  const complete = request.action === 'patch' ? completePartialEdit(event, request.input) : ok(request.input)
+function editRequestToChange({ event, now }: LockedSeats, request: Edit, affected: Affected): Result<Change> {
+  const { revision = event.revision } = request
+  if (event.revision !== revision) return editConflict(t('Someone else just saved this event.'))
+
+  const complete = completeEventEdit(event, request.input)
   if (!complete.ok) return complete
 
   const input = complete.value
-  const { revision = event.revision } = request
   const row = eventRowFromInput(input)
   if (!row.ok) return row
-  if (event.revision !== revision) return editConflict(t('Someone else just saved this event.'))
-  if (event.startTime && !input.startTime) return wrongField('startTime', t('The time is missing.'))
+
   // An existing event may have a time that validation now rejects, so the time is checked only if the edit changes it.
   const isMoved = !hasSameLocalTimes(event, row.value)
   const edited = keepUncorrectedInstants(event, row.value)
   const possible =
     (isMoved && checkDaylightSavingTimes(input)) ||
     checkHasTimeAndPlace(edited, now) ||
-    checkReschedule(event, edited, hasAudience, now)
-  return possible.ok ? ok({ event, row: { ...edited, ...mergeSettings(input, event) } }) : possible
+    checkReschedule(event, edited, affected, now)
+  return possible.ok ? ok({ event, row: edited }) : possible
 }
 
 function statusRequestToChange(

@@ -70,7 +70,7 @@ export async function applyChanges(
   const done: Consequences[] = []
   for (const change of changes.toSorted((one, other) => +one.event.startsAt - +other.event.startsAt)) {
     // Pause the job that queues invitations until commit, or it could keep inviting people to the old date.
-    if (choices.emailInvited) await lockAnnouncement(tx, change.event.id)
+    if (choices.emailInvited !== false) await lockAnnouncement(tx, change.event.id)
     const plan = await computeChangeConsequences(tx, actor, change, now, choices)
     done.push(plan)
     if (plan.refusal) continue

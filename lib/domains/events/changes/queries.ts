@@ -17,7 +17,9 @@ import { type Confirmation, describeChangesToConfirm } from './view.ts'
 /** Previews changes to events for an organizer: their effects, and the new start times in the guests' time zones. */
 export async function previewChanges(actor: Actor, changes: readonly Change[]) {
   const plans: Consequences[] = []
-  for (const change of changes) plans.push(await computeChangeConsequences(db(), actor, change, new Date()))
+  // The preview counts invited people apart from those who get the guests' emails.
+  const choices = { emailInvited: false }
+  for (const change of changes) plans.push(await computeChangeConsequences(db(), actor, change, new Date(), choices))
   const moved = plans.filter(
     ({ before, after, notices }) => notices.length > 0 && +eventAsGuestsLastSawIt(before).startsAt !== +after.startsAt,
   )

@@ -4,19 +4,31 @@ import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
 type PlannedEvent = EventState & { endsAt: Date }
+type Times = { startsAt: Date; endsAt: Date }
+
+export type Affected = {
+  /** Whether anyone has RSVP'd or was invited. */
+  hasAudience: boolean
+  /** Whether anyone was checked in, or a topic was discussed. */
+  tookPlace: boolean
+}
+
+/** Checks an event's new time. One that took place can't move into the future, since postponing erases who came. */
+export function checkReschedule(before: PlannedEvent, after: Times, affected: Affected, now: Date): Result<null> {
+  if (affected.tookPlace && before.overAt <= now && now < after.startsAt)
+    return invalidDate(t('This event is over, and moving it would erase who came. Use “Copy event” for another day.'))
+
+  return affected.hasAudience ? checkNewTimeForAudience(before, after, now) : ok(null)
+}
 
 /**
- * Checks the new time of an event with guests or invitees. It can't move from the future into the past (they would hear
- * too late), or from the past into the future (they would be invited again). "Past" means after the planned end, so an
- * event whose board was closed early can still be postponed. One that is running over can get a later end.
+ * An event with guests or invitees can't move from the future into the past (they would hear too late), or from the
+ * past into the future (they would be invited again). "Past" means after the planned end, so an event whose board was
+ * closed early can still be postponed. One that is running over can get a later end.
  */
-export function checkReschedule(
-  before: PlannedEvent,
-  after: { startsAt: Date; endsAt: Date },
-  hasAudience: boolean,
-  now: Date,
-): Result<null> {
-  if (before.status === 'cancelled' || !hasAudience) return ok(null)
+function checkNewTimeForAudience(before: PlannedEvent, after: Times, now: Date): Result<null> {
+  if (before.status === 'cancelled') return ok(null)
+
   const [wasOver, isOver] = [before.endsAt <= now, after.endsAt <= now]
   if (!wasOver && isOver && before.status === 'published')
     return invalidDate(

@@ -26,7 +26,7 @@ import {
 import type { ChangeContext, EventVersion, Guest, InviteeWithoutRsvp, RoleHolder } from './rules-input-types.ts'
 import { isPostponed } from './rules-reschedule-and-cancel.ts'
 import { type SeatChanges, seatChangesOf, seatModeAfterChange } from './rules-seats.ts'
-import type { Choices } from './schema.ts'
+import type { Choices, StoppedMessage } from './schema.ts'
 
 /** A change to an event: new fields, a new status, or both. `removal` unpublishes or deletes it, unless blocked. */
 export type Change = {
@@ -63,7 +63,7 @@ export type Consequences = {
   changes: EventChange[]
   isSilent: boolean
   notices: Notice[]
-  /** People whose invitation is now out of date. They are emailed only if the organizer chose `emailInvited`. */
+  /** People whose invitation is now out of date. They are emailed, unless `emailInvited` is false. */
   invited: readonly InviteeWithoutRsvp[]
   seats: SeatChanges
   /** Whether the event is postponed after people arrived, which resets its attendance. */
@@ -150,14 +150,6 @@ const hasNewStart = (before: EventVersion, after: EventVersion): boolean => +bef
 const movesToOtherPlace = (before: EventVersion, after: EventVersion, { samePlace }: Choices): boolean =>
   leavesItsPlace(before, after) && !samePlace
 
-function outdatesScheduledMessages(before: EventVersion, after: EventVersion, choices: Choices): boolean {
-  if (hasNewStart(before, after)) return true
-  // Our forms list the messages that will stop. A program isn't told, and would still count on them.
-  if (choices.isFromProgram) return false
-
-  return movesToOtherPlace(before, after, choices) || before.mode !== after.mode
-}
-
 /** The kind of change that emails and webhooks report. */
 type ChangeKind = 'published' | 'changed' | 'cancelled' | 'restored'
 
@@ -185,7 +177,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const isMoved = hasNewStart(before, after)
   const hasNewTimeOrPlace = isMoved || movesToOtherPlace(before, after, choices)
   const isOutdated = ({ sendAt }: { sendAt: Date | null }) =>
-    outdatesScheduledMessages(before, after, choices) && sendAt !== null && sendAt > now
+    (hasNewTimeOrPlace || before.mode !== after.mode) && sendAt !== null && sendAt > now
   const isRepeated = (reminder: Reminder) =>
     guests.some((guest) => {
       const remindedStart = guest[`${reminder}Reminder`]
@@ -229,6 +221,12 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   }
 }
 
+export function stoppedMessagesOf(plans: readonly Consequences[]): StoppedMessage[] {
+  return plans.flatMap(({ after, stoppedMessages }) =>
+    stoppedMessages.map(({ id, subject }) => ({ id, eventId: after.id, subject })),
+  )
+}
+
 type NoticeInput = Choices & { headline: ChangeKind; before: EventVersion; after: EventVersion; seats: SeatChanges }
 
 function deletionNotices(
@@ -258,7 +256,7 @@ function changeMailsAndInviteesOf(
   )
   // Invitees don't get the organizer's note: it is written for guests, and may contain a door code.
   const payload = { eventId: after.id, news, before: valuesBeforeEdit(known, after) }
-  const toInvited = (input.emailInvited ? invited : []).map(
+  const toInvited = (input.emailInvited === false ? [] : invited).map(
     ({ email: to }): Notice => ({
       group: 'invited',
       mail: { kind: 'invitation-changed', to, payload },

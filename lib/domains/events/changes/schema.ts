@@ -7,7 +7,7 @@ export const emailChoices = {
     'Whether to email the guests. Defaults to true. People who get or lose a seat are always emailed.',
   ),
   emailInvited: optionalBoolean.describe(
-    'Whether to email invited people who haven’t answered about a new time or place, or a cancellation. Defaults to false.',
+    'Whether to email invited people who haven’t answered about a new time or place, or a cancellation. Defaults to true, whatever `emailGuests` says.',
   ),
 }
 
@@ -18,12 +18,23 @@ export const choiceFields = {
     'A note for the emails. People who were only invited don’t get it.',
   ),
   samePlace: optionalBoolean.describe(
-    'Whether a new `place` only renames the old one, which keeps its directions, door code and photo. Defaults to false.',
+    'Whether a new `place` only renames the old one, which keeps its directions, door code, photo and scheduled messages. Defaults to false.',
   ),
 }
 
 export const choicesBody = z.object(choiceFields)
-export type Choices = Partial<z.output<typeof choicesBody>> & { isFromProgram?: true }
+export type Choices = Partial<z.output<typeof choicesBody>>
 
-/** The choices of a request to the API. */
-export const programChoicesOf = (sent: Choices): Choices => ({ ...sent, isFromProgram: true })
+/** A scheduled message that a change has turned into a draft. */
+const stoppedMessage = z.strictObject({ id: z.uuid(), eventId: z.uuid(), subject: z.string() })
+export type StoppedMessage = z.output<typeof stoppedMessage>
+
+export const stoppedMessages = z
+  .array(stoppedMessage)
+  .describe('The scheduled messages that this change turned into drafts. Check them, and send them again.')
+
+export const answerOfChange = z.strictObject({ stoppedMessages }).nullable().describe('Null if no message was stopped.')
+
+export function toAnswerOfChange(stopped: StoppedMessage[]): z.output<typeof answerOfChange> {
+  return stopped.length > 0 ? { stoppedMessages: stopped } : null
+}

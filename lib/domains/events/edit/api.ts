@@ -1,11 +1,12 @@
 import { z } from 'zod'
+import { answerOfChange, stoppedMessages } from '#domains/events/changes/schema'
 import { wantedFields } from '#domains/events/roles/rules'
 import { rsvpStates } from '#domains/events/rules-guest-state'
 import { eventStatuses } from '#domains/events/rules-status'
 import { eventModes, eventParams, seatModes } from '#domains/events/schema'
 import { pick, pickFromEachSetting } from '#domains/events/schema-settings'
 import { operation } from '#lib/http/handler/api-operation'
-import { eventEditBody, eventPatchBody, eventStatusBody, guestActionBody, newEventBody } from './schema.ts'
+import { eventPatchBody, eventPostBody, eventStatusBody, guestActionBody, newEventBody } from './schema.ts'
 
 const count = z.int().min(0)
 const organizerRefusals = { 403: ['organizers-only'] } as const
@@ -67,7 +68,7 @@ export const createEvent = operation({
   path: '/api/organize/events',
   tag: 'organizing',
   summary:
-    'Creates an event as a draft. Start and end are local times in `timeZone`, the site’s unless set. A past event needs only `title` and `date`. `questions` has one per line, such as `Lunch? Yes | No` or `Size :: S | M [required]`. `links` has one link per line. In a copy, `copyOf` is the id of the event whose cover picture and privacy it gets. Unknown fields are ignored.',
+    'Creates an event as a draft. Start and end are local times in `timeZone`, the site’s unless set. A past event needs only `title` and `date`. `questions` has one per line, such as `Lunch? Yes | No` or `Size :: S | M [required]`. `links` has one link per line. In a copy, `copyOf` is the id of the event whose cover picture and privacy it gets. An unknown field is refused.',
   byToken: true,
   body: newEventBody,
   examples: [example],
@@ -91,12 +92,12 @@ export const editEvent = operation({
   path: '/api/organize/events/{eventId}',
   tag: 'organizing',
   summary:
-    'Replaces the fields of an event; to change only some, use PATCH. Send the `revision` that you read. Leaving out `summary`, `links`, `place`, `joinUrl` or `capacity` clears it, as does leaving out `onlineSeats` while you send `separateSeats`. Without a limit, the waitlist gets seats. Other settings stay if they are left out, and null or an empty string clears them. Unknown fields are ignored. Guests and people with a role get an email with your `note` if the title, time or place changes, unless `emailGuests` is false. People who were invited and haven’t answered hear of a new time or place only with `emailInvited`. Their personal link follows a new link to join. A new `place` keeps directions and door code only with `samePlace`. A new start makes scheduled messages drafts; a new `place` or `mode` doesn’t. A new date or title changes the `slug`.',
+    'Changes an event as PATCH does, but needs the `revision` that you read, ignores settings that don’t fit the `mode`, and doesn’t return the event.',
   byToken: true,
   params: eventParams,
-  body: eventEditBody,
+  body: eventPostBody,
   examples: [{ ...example, revision: 0 }],
-  answers: { 200: z.null() },
+  answers: { 200: answerOfChange },
   refusals: { ...organizerRefusals, 404: ['no-such-event'], 409: ['edited-meanwhile'], 429: ['too-many'] },
 })
 
@@ -105,12 +106,12 @@ export const patchEvent = operation({
   path: '/api/organize/events/{eventId}',
   tag: 'organizing',
   summary:
-    'Changes only the fields that you send, and returns the event. Null or an empty string clears a field, except for title, date, times, `timeZone` and `mode`. An unknown field is refused, as are a setting that doesn’t fit the `mode`, and one time alone that would make the event end on the next day. A new `mode` clears those that no longer fit, and a number of `onlineSeats` turns on `separateSeats`. Emails, `slug`, directions and scheduled messages follow as with POST.',
+    'Changes only the fields that you send, and returns the event. Null or an empty string clears a field, except for title, date, times, `timeZone` and `mode`. It refuses an unknown field, a changed read-only one, a setting that doesn’t fit the `mode`, and one time alone that would make the event end on the next day. A new `mode` clears the settings that no longer fit, and a number of `onlineSeats` turns on `separateSeats`. Without a limit, the waitlist gets seats. Guests and people with a role get an email with your `note` if the title, time or place changes, unless `emailGuests` is false. People who were invited and haven’t answered hear of a new time or place, unless `emailInvited` is false. Personal links follow a new link to join. A new start, `place` or `mode` makes scheduled messages drafts, which `stoppedMessages` names. With `samePlace`, a new `place` keeps them, and its directions and door code. A new date or title changes the `slug`. An event that is over can’t move into the future if someone was checked in or a topic was discussed: create a copy.',
   byToken: true,
   params: eventParams,
   body: eventPatchBody,
   examples: [{ title: example.title }, { capacity: null }],
-  answers: { 200: editableEvent },
+  answers: { 200: editableEvent.extend({ stoppedMessages: stoppedMessages.optional() }) },
   refusals: { ...organizerRefusals, 404: ['no-such-event'], 409: ['edited-meanwhile'], 429: ['too-many'] },
 })
 
@@ -119,7 +120,7 @@ export const changeEventStatus = operation({
   path: '/api/organize/events/{eventId}/status',
   tag: 'organizing',
   summary:
-    'Publishes an event, makes it a draft again, cancels it, restores a canceled one, or deletes a draft. Canceling emails the `reason` to everyone with an RSVP or a role, unless `emailGuests` is false. With `emailInvited`, canceling and restoring also email people who were invited and haven’t answered. An upcoming event with invitations can’t be unpublished or deleted. One with RSVPs can be unpublished only once it is over without attendance or published notes; that emails no one. Scheduled messages of an event that is canceled or unpublished become drafts.',
+    'Publishes an event, makes it a draft again, cancels it, restores a canceled one, or deletes a draft. Canceling emails the `reason` to everyone with an RSVP or a role, unless `emailGuests` is false. Canceling and restoring also email people who were invited and haven’t answered, unless `emailInvited` is false. An upcoming event with invitations can’t be unpublished or deleted. One with RSVPs can be unpublished only once it is over without attendance or published notes; that emails no one. Scheduled messages of an event that is canceled or unpublished become drafts.',
   byToken: true,
   params: eventParams,
   body: eventStatusBody,
@@ -130,7 +131,7 @@ export const changeEventStatus = operation({
     { action: 'restore' },
     { action: 'delete' },
   ],
-  answers: { 200: z.null() },
+  answers: { 200: answerOfChange },
   refusals: {
     ...organizerRefusals,
     404: ['no-such-event'],

@@ -4,7 +4,8 @@ import { applyChanges, longTransaction } from '#domains/events/changes/commands'
 import type { ChangeRequest } from '#domains/events/changes/commands-compute-changes'
 import { lockAndComputeEventChanges } from '#domains/events/changes/commands-compute-changes'
 import { saveCoverAndVenue } from '#domains/events/changes/cover-venue'
-import type { Choices } from '#domains/events/changes/schema'
+import { stoppedMessagesOf } from '#domains/events/changes/rules'
+import type { Choices, StoppedMessage } from '#domains/events/changes/schema'
 import type { CoverAndVenue } from '#domains/events/changes/schema-cover-venue'
 import { inheritPrivacy, readPrivacyOfEvent } from '#domains/events/commands-inherited-privacy'
 import { findUnusedEventSlug } from '#domains/events/commands-slugs'
@@ -14,7 +15,7 @@ import { findChangedSettings } from '#domains/events/recurrence/rules-inherited-
 import { lockSeriesOfEvent, markSettingsOverridden, setSkippedDates } from '#domains/events/recurrence/store'
 import { noSuchEvent } from '#domains/events/rules'
 import { checkDaylightSavingTimes, checkHasTimeAndPlace, eventRowFromInput } from '#domains/events/rules-event-row'
-import type { AnyEventInput, EventInput, EventPatch } from '#domains/events/schema'
+import type { AnyEventInput, EventEdit, EventInput } from '#domains/events/schema'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import { createMissingSeriesEvents } from '#domains/events/series/commands-create-events'
 import * as store from '#domains/events/store'
@@ -24,6 +25,9 @@ import { runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
+
+/** The result of changing an event: how many people were emailed, and which scheduled messages became drafts. */
+type Outcome = { mailed: number; stopped: StoppedMessage[] }
 
 /** Creates a draft. `copyOf` is the id of an event to copy the cover picture and privacy settings from. */
 export async function createEvent(
@@ -52,31 +56,18 @@ export async function createEvent(
 }
 
 /**
- * Saves an edit, unless the event was edited since `revision`. A new date or title changes the slug, and the old one
- * redirects. A start time can't be removed once it is set.
+ * Changes the fields in `input`, unless the event was edited since `revision`. A new date or title changes the slug, and
+ * the old one redirects. A start time can't be removed once it is set.
  */
-export async function editEvent(
-  actor: Actor,
-  id: string,
-  revision: number,
-  input: EventInput | AnyEventInput,
-  choices?: Choices,
-  extras?: CoverAndVenue,
-): Promise<Result<null>> {
-  const done = await changeEvent(actor, id, { action: 'edit', revision, input }, choices, extras)
-  return done.ok ? ok(null) : done
-}
-
-/** Like `editEvent`, but changes only the fields in `input`. Without a `revision`, it applies to the event as it is now. */
-export async function patchEvent(
+export function editEvent(
   actor: Actor,
   id: string,
   revision: number | undefined,
-  input: EventPatch,
+  input: EventEdit,
   choices?: Choices,
-): Promise<Result<null>> {
-  const done = await changeEvent(actor, id, { action: 'patch', revision, input }, choices)
-  return done.ok ? ok(null) : done
+  extras?: CoverAndVenue,
+): Promise<Result<Outcome>> {
+  return changeEvent(actor, id, { action: 'edit', revision, input }, choices, extras)
 }
 
 /** Publishes a draft. Idempotent. */
@@ -84,9 +75,6 @@ export async function publishEvent(actor: Actor, id: string): Promise<Result<nul
   const done = await changeEvent(actor, id, { action: 'publish' })
   return done.ok ? ok(null) : done
 }
-
-/** The result of changing an event: how many people were emailed, and how many scheduled messages were stopped. */
-type Outcome = { mailed: number; stopped: number }
 
 /** Makes a published event a draft again, unless people have RSVP’d or were invited. A past one that no one met at can have RSVPs. Idempotent. */
 export function unpublishEvent(actor: Actor, id: string): Promise<Result<Outcome>> {
@@ -130,7 +118,7 @@ async function changeEvent(
     const saved =
       'input' in request ? await saveCoverAndVenue(tx, { of: 'event', id }, request.input, extras) : ok(null)
     if (!saved.ok) return saved
-    return ok({ mailed: done?.notices.length ?? 0, stopped: done?.stoppedMessages.length ?? 0 })
+    return ok({ mailed: done?.notices.length ?? 0, stopped: stoppedMessagesOf(done ? [done] : []) })
   }, longTransaction)
 }
 

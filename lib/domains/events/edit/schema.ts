@@ -4,8 +4,9 @@ import { removalReason } from '#domains/events/guests/schema'
 import {
   anyEventFields,
   cancelBody,
-  eventPatch,
+  eventEdit,
   hasBothTimes,
+  readOnlyField,
   seatChoiceFields,
   timeMissing,
   withoutUnusedFields,
@@ -13,30 +14,37 @@ import {
 import { emailAddress, id, label, revisionNumber } from '#lib/text/schemas'
 import { tField } from '#lib/translation/t'
 
+export const readOnlyEventFields = {
+  id: readOnlyField,
+  slug: readOnlyField,
+  status: readOnlyField,
+  cancelReason: readOnlyField,
+}
+
 /** The API's body to create an event. It gets the cover picture and privacy of the event `copyOf`. */
 export const newEventBody = z.preprocess(
   withoutUnusedFields,
   z
-    .object({
+    .strictObject({
       ...anyEventFields,
       mode: anyEventFields.mode.default('in-person'),
       timeZone: anyEventFields.timeZone.optional(),
       copyOf: id.optional(),
+      ...readOnlyEventFields,
+      revision: readOnlyField,
     })
     .refine(hasBothTimes, timeMissing),
 )
 
-/** The API's body to edit an event: all its fields, and the revision that the client read. */
-export const eventEditBody = z.preprocess(
-  withoutUnusedFields,
-  z.object({ ...anyEventFields, revision: revisionNumber, ...choiceFields }).refine(hasBothTimes, timeMissing),
-)
-
-/** The API's body to change some fields of an event. Unknown fields are refused, or a misspelled one would do nothing. */
-export const eventPatchBody = eventPatch.extend({
+export const eventPatchBody = eventEdit.extend({
   revision: revisionNumber.optional().describe('The revision that you read. If sent, a stale edit is refused.'),
   ...choiceFields,
+  ...readOnlyEventFields,
+  stoppedMessages: z.unknown().optional().describe('Ignored, so that you can send back the answer to an edit.'),
 })
+export type EventEditRequest = z.output<typeof eventPatchBody>
+
+export const eventPostBody = z.preprocess(withoutUnusedFields, eventPatchBody.extend({ revision: revisionNumber }))
 
 export const eventStatusBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('publish') }),

@@ -4,7 +4,7 @@ import { copiedFrom } from '#domains/events/pictures/schema'
 import { eventEditRefusal, mayEditEvents } from '#domains/events/policy'
 import { withRowNumbers } from '#domains/events/rules-with'
 import { createSeries } from '#domains/events/series/commands'
-import { previewSeriesEdit } from '#domains/events/series/queries'
+import { previewNewSeries } from '#domains/events/series/queries'
 import { previewFingerprintOf } from '#domains/events/series/rules-preview-fingerprint'
 import { seriesBody } from '#domains/events/series/schema'
 import { type FormattedSeriesPlan, formatSeriesPlan } from '#domains/events/series/view-preview'
@@ -41,7 +41,6 @@ export async function readEventForm(
     else refused.push({ ...stored.failure, fields: { [name]: [stored.failure.message] } })
   }
   if (refused[0]) return { values, failure: refused[0] }
-  // Convert the question rows to text. A form from an older version of the site sends that text directly.
   if ('questionText1' in values) {
     const questions = questionsFromRows(values)
     if (!questions.ok) return { values, failure: questions.failure }
@@ -63,7 +62,7 @@ export async function previewOrCreateSeries(
 ): Promise<Result<{ id: string } | { plan: FormattedSeriesPlan }>> {
   const series = parse(seriesBody, values)
   if (!series.ok) return series
-  const plan = await runAction((actor) => previewSeriesEdit(actor, null, series.value))
+  const plan = await runAction((actor) => previewNewSeries(actor, series.value))
   if (!plan.ok) return plan
   if (values.seen !== previewFingerprintOf(plan.value)) return ok({ plan: formatSeriesPlan(plan.value) })
   return runAction((actor) => createSeries(actor, series.value, copiedFrom.parse(values).copyOf, extras))

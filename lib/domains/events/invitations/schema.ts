@@ -14,7 +14,7 @@ export const inviteDays = clearable(
     .min(1, { error: daysError })
     .max(maxInviteDays, { error: daysError }),
 ).describe(
-  'How many days before an event subscribers are invited. Blank or null turns that off. If omitted, the saved value stays.',
+  'How many days before an event subscribers are invited. Blank or null turns that off. If an edit omits it, the saved value stays.',
 )
 
 const topicHashes = z.string().regex(/^[\da-f.]{0,2000}$/, { error: tLater('Reload the preview, and try again.') })

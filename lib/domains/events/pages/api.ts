@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { answerOfChange } from '#domains/events/changes/schema'
 import { feedbackBody } from '#domains/events/feedback/schema'
 import { repeats, weekdays } from '#domains/events/recurrence/rules'
 import { ownSettingNames } from '#domains/events/recurrence/rules-inherited-settings'
@@ -315,7 +316,7 @@ export const createSeries = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Creates a series with its first events. Start and end are local times in `timeZone`, all year. A number in the title counts up. With `inviteDays`, subscribers are invited that many days before each event. `copyOf` is the id of an event whose cover picture they get. `chathamHouse`, `notesHidden` and `admission` default to that event’s, or else to the site’s. Where the site’s default is stricter, events get that.',
+    'Creates a series with its first events. Start and end are local times in `timeZone`, all year. A number in the title counts up. Subscribers are invited `inviteDays` before each event. Without that field, the number follows from `repeat`, as with “Automatic” in the form, and null invites no one. `copyOf` is the id of an event whose cover picture they get. `chathamHouse`, `notesHidden` and `admission` default to that event’s, or else to the site’s. Where the site’s default is stricter, events get that. An unknown field is refused.',
   body: newSeriesBody,
   examples: [exampleSeries],
   answers: { 200: z.strictObject({ id: z.uuid() }) },
@@ -328,7 +329,7 @@ export const previewSeries = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Returns what saving a series would do, and saves nothing: its next dates, how many events change, how many emails that sends, who was invited and hasn’t answered, what new starts mean in the guests’ time zones, and which events keep what someone changed on them.',
+    'Takes the fields of a new series, or an `id` and those of an edit. Returns what saving would do, and saves nothing: its next dates, how many events change, how many emails that sends, who was invited and hasn’t answered, what new starts mean in the guests’ time zones, and which events keep what someone changed on them.',
   body: seriesPreviewBody,
   examples: [exampleSeries],
   answers: { 200: seriesPlan },
@@ -353,11 +354,11 @@ export const editSeries = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Replaces a series. Leaving out `summary`, `until`, `place`, `joinUrl` or `capacity` clears it, as does leaving out `onlineSeats` while you send `separateSeats`. Other settings stay if they are left out, and null or an empty string clears them. `chathamHouse`, `notesHidden` and `admission` stay too, and can’t be cleared. Its upcoming events follow, except for what someone changed on one of them. An event that has topics never gets less private. `emailGuests`, `emailInvited`, `note` and `samePlace` work as for an event. Send the `revision` that you read.',
+    'Changes only the fields that you send. Null or an empty string clears `summary`, `until`, `inviteDays` or a setting, but not `chathamHouse`, `notesHidden` and `admission`. It refuses an unknown field or a changed read-only one, and ignores settings that don’t fit the `mode`. Its upcoming events follow, except for what someone changed on one of them. An event that has topics never gets less private. `emailGuests`, `emailInvited`, `note`, `samePlace` and scheduled messages work as for an event. Send the `revision` that you read.',
   params: seriesParams,
   body: seriesEditBody,
   examples: [{ ...exampleSeries, revision: 0 }],
-  answers: { 200: z.null() },
+  answers: { 200: answerOfChange },
   refusals: { ...organizerRefusals, 404: ['no-such-series'], 409: ['edited-meanwhile'], 429: ['too-many'] },
 })
 
@@ -381,7 +382,7 @@ export const changeSeriesStatus = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Ends a series now, or `after` a day: later events are canceled, and each guest gets one email with the `reason`; with `emailInvited`, so do people who were invited. Or deletes a series without RSVPs, with its upcoming events. Events with text of their own are never deleted. `take-break` skips the upcoming dates that can be skipped, cancels the other published ones as `end` does, and adds no more. With `from` or `backOn`, that holds only between those days. A series has one break, so sending other days replaces it. `resume` restores those that it skipped, and adds dates again; to see them first, send the series to `/api/series/preview`. `carry-on` lets a quiet series go on.',
+    'Ends a series now, or `after` a day: later events are canceled, and each guest gets one email with the `reason`; so do people who were invited, unless `emailInvited` is false. Or deletes a series without RSVPs, with its upcoming events. Events with text of their own are never deleted. `take-break` skips the upcoming dates that can be skipped, cancels the other published ones as `end` does, and adds no more. With `from` or `backOn`, that holds only between those days. A series has one break, so sending other days replaces it. `resume` restores those that it skipped, and adds dates again; to see them first, send the series to `/api/series/preview`. `carry-on` lets a quiet series go on.',
   params: seriesParams,
   body: seriesStatusBody,
   examples: [

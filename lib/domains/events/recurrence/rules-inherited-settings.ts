@@ -1,13 +1,7 @@
 import { keepUncorrectedInstants } from '#domains/events/rules-corrected-times'
 import { editableColumnsOf, eventRowFromInput, startAndEndInstantsOf } from '#domains/events/rules-event-row'
 import { serializeWithRows } from '#domains/events/rules-with'
-import {
-  eventSettings,
-  type SettingGroup,
-  settingGroups,
-  settingsUnusedIn,
-  withUnusedSettingsReset,
-} from '#domains/events/schema-settings'
+import { eventSettings, type SettingGroup, settingGroups, settingsUnusedIn } from '#domains/events/schema-settings'
 import type { EventRow } from '#domains/events/store'
 import type { Event } from '#lib/db/generated/client'
 import { ok, type Result } from '#lib/result'
@@ -105,8 +99,7 @@ export function applySeriesSettings(
   // The series' date and time apply only if the date fits its rule and the new start is in the future.
   const startsAt = day && seriesDateInPeriod(series, day) === day ? startAndEndInstantsOf(merged())?.startsAt : null
   if (!startsAt || startsAt <= now) own.add('date').add('time')
-  const next = merged()
-  const row = eventRowFromInput(withUnusedSettingsReset(next, next.mode))
+  const row = eventRowFromInput(merged())
   return {
     row: row.ok ? ok(keepUncorrectedInstants(event, row.value)) : row,
     keeps: ownSettingNames.filter((name) => own.has(name)),

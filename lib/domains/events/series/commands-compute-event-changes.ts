@@ -20,8 +20,9 @@ import { localDateOf } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 import { missingSeriesDatesOf } from './commands-create-events.ts'
 import { computePrivacyChanges } from './commands-privacy.ts'
+import { completeSeriesEdit } from './rules-partial-edit.ts'
 import type { PrivacyChange } from './rules-privacy.ts'
-import type { SeriesInput } from './schema.ts'
+import type { SeriesEdit, SeriesInput } from './schema.ts'
 import { listLaterDateIds } from './store-privacy.ts'
 import type { SeriesPlan } from './view.ts'
 
@@ -36,8 +37,8 @@ export const allDatesPassed = () =>
  * rule, since "every second week" counts from it.
  */
 export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.SeriesRow> {
-  const { repeat, weekday, from, until = null, place = null, joinUrl = null, capacity = null, ...rest } = input
-  const fields = { ...rest, place, joinUrl, capacity, ...mergeSettings(input, saved) }
+  const { repeat, weekday, from, until = null, inviteDays = null, ...rest } = input
+  const fields = { ...rest, ...mergeSettings(input) }
   const schedule = scheduleOf({ repeat, weekday, until }, from, saved)
   const { rule, firstDate } = schedule
   if (!seriesDateInPeriod(schedule, firstDate))
@@ -53,8 +54,12 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
   }
   const event = eventRowFromInput({ ...fields, date: firstDate, links: [] })
   if (!event.ok) return event
-  const { inviteDays = saved?.inviteDays ?? null } = input
   return ok({ ...fields, inviteDays, quietSince: null, summary: event.value.summary, ...schedule })
+}
+
+export function toEditedSeriesRow(series: Series, edit: SeriesEdit): Result<store.SeriesRow> {
+  const input = completeSeriesEdit(series, edit)
+  return input.ok ? toSeriesRow(input.value, series) : input
 }
 
 export type SeriesChanges = {

@@ -2,7 +2,8 @@ import { applyChanges, computeChangeConsequences, longTransaction } from '#domai
 import { tellChatsOfNewDates } from '#domains/events/changes/commands-chat-news'
 import { listTitlesWithSamePrefix } from '#domains/events/changes/commands-title-numbers'
 import { saveCoverAndVenue } from '#domains/events/changes/cover-venue'
-import type { Choices } from '#domains/events/changes/schema'
+import { stoppedMessagesOf } from '#domains/events/changes/rules'
+import type { Choices, StoppedMessage } from '#domains/events/changes/schema'
 import type { CoverAndVenue } from '#domains/events/changes/schema-cover-venue'
 import { startDueAnnouncements } from '#domains/events/invitations/commands'
 import { findCover } from '#domains/events/pictures/store'
@@ -18,11 +19,16 @@ import { readDatabaseTime, runTransactionOrRollBack, transaction } from '#lib/db
 import { newId } from '#lib/ids'
 import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-compute-event-changes.ts'
+import {
+  allDatesPassed,
+  computeSeriesEventChanges,
+  toEditedSeriesRow,
+  toSeriesRow,
+} from './commands-compute-event-changes.ts'
 import { createMissingSeriesEvents } from './commands-create-events.ts'
 import { readPrivacyOfNewSeries, saveDatePrivacy } from './commands-privacy.ts'
 import { applyWithNewNumbers, planReturnFromBreak } from './commands-skip-and-restore.ts'
-import type { SeriesInput } from './schema.ts'
+import type { SeriesEdit, SeriesInput } from './schema.ts'
 import { lockBoardsOfLaterDates } from './store-privacy.ts'
 
 /** Creates a series and its first events. `copyOf` is the id of an event to copy the cover and privacy from. */
@@ -52,24 +58,24 @@ export async function createSeries(
 }
 
 /**
- * Saves an edit, unless the series was edited since `revision`. Upcoming events change too, except for settings that were
- * edited on a single event. Each guest gets one email. RSVPs and topics stay.
+ * Changes the fields in `input`, unless the series was edited since `revision`. Upcoming events change too, except for settings
+ * that were edited on a single event. Each guest gets one email. RSVPs and topics stay. Returns the messages that this stopped.
  */
 export async function editSeries(
   actor: Actor,
   id: string,
   revision: number,
-  input: SeriesInput,
+  input: SeriesEdit,
   choices?: Choices,
   extras?: CoverAndVenue,
-): Promise<Result<null>> {
+): Promise<Result<StoppedMessage[]>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
-  return runTransactionOrRollBack<null>(async (tx) => {
+  return runTransactionOrRollBack<StoppedMessage[]>(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked
     if (series.revision !== revision) return editConflict(t('Someone else just saved this series.'))
-    const next = toSeriesRow(input, series)
+    const next = toEditedSeriesRow(series, input)
     if (!next.ok) return next
     await lockBoardsOfLaterDates(tx, id, now)
     const plan = await computeSeriesEventChanges(tx, series, next.value, now)
@@ -78,7 +84,7 @@ export async function editSeries(
     for (const change of privacy) await saveDatePrivacy(tx, change)
     await applyChanges(tx, actor, removed)
     await store.setSeriesDateOfEvents(tx, events)
-    await applyChanges(tx, actor, changes, choices)
+    const applied = await applyChanges(tx, actor, changes, choices)
 
     const edited = await store.updateSeries(tx, id, { ...next.value, skipped }, now)
     await applyWithNewNumbers(tx, actor, { series: edited, now }, [
@@ -90,7 +96,8 @@ export async function editSeries(
     await setSeriesOwnerIfNone(tx, id, actor)
     await startDueAnnouncements(tx, { seriesId: id })
     await recordAuditEntry(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })
-    return saveCoverAndVenue(tx, { of: 'series', id }, input, extras)
+    const saved = await saveCoverAndVenue(tx, { of: 'series', id }, input, extras)
+    return saved.ok ? ok(stoppedMessagesOf(applied)) : saved
   }, longTransaction)
 }
 

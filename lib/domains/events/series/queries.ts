@@ -26,12 +26,13 @@ import {
   computeSeriesEventChanges,
   emptySeriesChanges,
   type SeriesChanges,
+  toEditedSeriesRow,
   toSeriesRow,
 } from './commands-compute-event-changes.ts'
 import { planSeriesEnd } from './commands-end.ts'
 import { readPrivacyOfNewSeries } from './commands-privacy.ts'
 import { differingPrivacyNames } from './rules-privacy.ts'
-import type { SeriesEnd, SeriesInput } from './schema.ts'
+import type { SeriesEdit, SeriesEnd, SeriesInput } from './schema.ts'
 import { listDatePrivacy } from './store-privacy.ts'
 import {
   type EditableSeries,
@@ -137,24 +138,36 @@ function upcomingSkippedDatesOf({ skipped, startTime, timeZone }: Series, now: D
   })
 }
 
-/** Previews an edit of a series: its next dates, and the changes to existing events. Saves nothing. */
-export async function previewSeriesEdit(
-  actor: Actor,
-  id: string | null,
-  input: SeriesInput,
-): Promise<Result<SeriesPlan>> {
+/** Previews a new series: its first dates. Saves nothing. */
+export async function previewNewSeries(actor: Actor, input: SeriesInput): Promise<Result<SeriesPlan>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
-  const series = id === null ? null : await store.findSeries(id)
-  const next = toSeriesRow(input, series ?? undefined)
-  if (!next.ok) return next
-  if (id !== null && !series) return noSuchSeries()
+
+  const next = toSeriesRow(input)
+  return next.ok ? previewSeriesRow(actor, null, next.value) : next
+}
+
+/** Previews an edit of a series: its next dates, and the changes to existing events. Saves nothing. */
+export async function previewSeriesEdit(actor: Actor, id: string, edit: SeriesEdit): Promise<Result<SeriesPlan>> {
+  if (!mayEditEvents(actor)) return eventEditRefusal()
+  const series = await store.findSeries(id)
+  if (!series) return noSuchSeries()
+
+  const next = toEditedSeriesRow(series, edit)
+  return next.ok ? previewSeriesRow(actor, series, next.value) : next
+}
+
+async function previewSeriesRow(
+  actor: Actor,
+  series: Series | null,
+  next: store.SeriesRow,
+): Promise<Result<SeriesPlan>> {
   const now = new Date()
-  const plan = series ? await computeSeriesEventChanges(db(), series, next.value, now) : ok(emptySeriesChanges())
+  const plan = series ? await computeSeriesEventChanges(db(), series, next, now) : ok(emptySeriesChanges())
   if (!plan.ok) return plan
   const { changes, events, skipped, removed, intoBreak, kept, exceptions, gapDays } = plan.value
-  const { timeZone, ahead, inviteDays = null } = next.value
+  const { timeZone, ahead, inviteDays = null } = next
   const dates: SeriesPlan['dates'] = []
-  for (const day of upcomingDays(next.value, now)) {
+  for (const day of upcomingDays(next, now)) {
     // During a break without an end, the preview shows the dates that Resume brings.
     const event = events.find(({ seriesDate, skippedForBreak }) => seriesDate === day.date && !skippedForBreak)
     if (!event && series?.backOn && isInBreak(series, day.date)) continue

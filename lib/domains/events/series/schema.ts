@@ -2,10 +2,18 @@ import { z } from 'zod'
 import { type Choices, choiceFields, emailChoices } from '#domains/events/changes/schema'
 import { inviteDays } from '#domains/events/invitations/schema'
 import { automaticInviteDays, inviteDaysFor, maxEventsAhead, repeats, weekdays } from '#domains/events/recurrence/rules'
-import { cancelBody, eventFields, hasPlace, placeMissing, withoutUnusedFields } from '#domains/events/schema'
+import {
+  cancelBody,
+  clearableTexts,
+  eventFields,
+  hasPlace,
+  placeMissing,
+  readOnlyField,
+  withoutUnusedFields,
+} from '#domains/events/schema'
 import { yesOrNo } from '#domains/events/schema-settings'
 import { boardRules } from '#domains/site/schema-board-defaults'
-import { id, optional, revisionNumber } from '#lib/text/schemas'
+import { clearable, id, optional, revisionNumber } from '#lib/text/schemas'
 import { isValidDateString } from '#lib/time/dates'
 import { tLater } from '#lib/translation/t'
 
@@ -27,7 +35,7 @@ const seriesFields = eventFields.omit({ date: true, links: true }).extend({
     .string({ error: tLater('The date is missing.') })
     .min(1, { error: tLater('The date is missing.'), abort: true })
     .pipe(day),
-  until: optional(day),
+  until: clearable(day),
   ahead: z.coerce
     .number({ error: aheadError })
     .int({ error: aheadError })
@@ -40,14 +48,15 @@ const seriesFields = eventFields.omit({ date: true, links: true }).extend({
   admission: seriesPrivacyFields.shape.admission.exactOptional(),
 })
 
+export const startsBeforeItEnds = ({ from, until }: { from: string; until?: string | null | undefined }): boolean =>
+  !until || until >= from
+export const endsBeforeItStarts = { path: ['until'], error: tLater('The last date has to be after the first.') }
+
 /** Adds the validation that involves several fields of a series: it needs a place, and can't end before it starts. */
 function withCrossFieldChecks<S extends z.ZodType<z.output<typeof seriesFields>>>(fields: S): z.ZodPreprocess<S> {
   return z.preprocess(
     withoutUnusedFields,
-    fields.refine(hasPlace, placeMissing).refine(({ from, until }) => !until || until >= from, {
-      path: ['until'],
-      error: tLater('The last date has to be after the first.'),
-    }),
+    fields.refine(hasPlace, placeMissing).refine(startsBeforeItEnds, endsBeforeItStarts),
   )
 }
 
@@ -69,13 +78,37 @@ export const regularSwitch = z.object({ seriesId: id, to: z.enum(['on', 'off']) 
 
 export const seriesDateBody = z.object({ id, date: day })
 
+export const readOnlySeriesFields = {
+  id: readOnlyField,
+  activity: readOnlyField,
+  break: readOnlyField,
+  dates: readOnlyField,
+}
+
 /** A new series in the API. It gets the cover picture of the event `copyOf`, and its privacy unless that is sent. */
-export const newSeriesBody = withCrossFieldChecks(seriesFields.extend({ copyOf: id.optional() }))
+export const newSeriesBody = withCrossFieldChecks(
+  seriesFields.extend({ copyOf: id.optional(), ...readOnlySeriesFields, revision: readOnlyField }).strict(),
+).transform(({ id: _id, revision: _revision, activity: _activity, break: _break, dates: _dates, ...series }) => ({
+  inviteDays: inviteDaysFor(series.repeat),
+  ...series,
+}))
 
-export const seriesEditBody = withCrossFieldChecks(seriesFields.extend({ revision: revisionNumber, ...choiceFields }))
+/** Unknown fields are refused, or a misspelled one would do nothing. */
+const seriesEdit = seriesFields.extend({ summary: clearableTexts.summary }).partial().strict()
 
-/** The API's body to preview a series. With an `id`, it previews an edit of that series. */
-export const seriesPreviewBody = withCrossFieldChecks(seriesFields.extend({ id: optional(id) }))
+/** The fields that an edit changes. Null empties one. */
+export type SeriesEdit = z.output<typeof seriesEdit>
+
+const seriesEditRequest = seriesEdit.extend({ revision: revisionNumber, ...choiceFields, ...readOnlySeriesFields })
+export type SeriesEditRequest = z.output<typeof seriesEditRequest>
+
+export const seriesEditBody = z.preprocess(withoutUnusedFields, seriesEditRequest)
+
+/** The API's body to preview a request: with an `id` an edit of that series, and otherwise a new one. */
+export const seriesPreviewBody = z.preprocess(
+  withoutUnusedFields,
+  seriesEditRequest.extend({ id: optional(id), revision: revisionNumber.optional(), copyOf: id.optional() }),
+)
 
 export const seriesDateActionBody = z.object({
   date: day,

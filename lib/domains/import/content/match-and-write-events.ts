@@ -119,21 +119,27 @@ function stripEventDetailsExceptNotes(event: PlannedEvent, title: string): strin
   return t('“{title}” gets only the notes, so we left out {list}.', { title, list: joinWithAnd(names) })
 }
 
+/** An import keeps both even if they don't fit the format, which it may have got wrong. */
+function placeAndLinkOf({ place, joinUrl }: PlannedEvent | PlannedSeries) {
+  return { place: place ?? null, joinUrl: joinUrl ?? null }
+}
+
 /**
  * Creates an imported series, with automatic invitations off, and returns its id. `leftOut` are upcoming dates that
  * were not imported, for which the series must not create events either.
  */
 async function writeSeries({ tx, draft }: WriteContext, series: PlannedSeries, leftOut: string[]): Promise<string> {
   const { title, summary, startTime, endTime, timeZone, from } = series
-  const { mode = 'in-person', place = null, joinUrl = null, joinDetails } = series
+  const { mode = 'in-person', place = null, joinDetails } = series
   const { id } = await createSeries(tx, {
-    ...{ id: newId(), title, summary, startTime, endTime, timeZone, mode, place, joinUrl, capacity: null },
+    ...{ id: newId(), title, summary, startTime, endTime, timeZone, mode },
     rule: recurrenceRuleOf(series.pattern),
     firstDate: from,
     fromDate: from,
     ahead: seriesEventsAhead,
     inviteDays: null,
     ...mergeSettings({ mode, joinDetails }),
+    ...placeAndLinkOf(series),
     publishes: !draft && (mode === 'online' || place !== null),
   })
   await setSkippedDates(tx, id, [...series.skipped, ...leftOut])
@@ -203,7 +209,7 @@ function eventAndNotesRowsOf(
       : !isDraft && ({ status: 'published', revision: 1, updatedAt: at } as const)
   const publishedAt = isDraft || event.notesHeld || date > localDateOf(now, timeZone) ? null : at
   return {
-    event: { ...row, id, uid: calendarUidOf({ id }), ...inSeries, ...state },
+    event: { ...row, ...placeAndLinkOf(event), id, uid: calendarUidOf({ id }), ...inSeries, ...state },
     notes: notes ? { eventId: id, text: unwrapOrAbort(event, renderMarkdown(notes)), publishedAt } : null,
   }
 }

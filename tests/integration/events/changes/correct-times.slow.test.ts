@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { correctEventTimes } from '#domains/events/changes/commands-correct-times'
-import { cancelEvent, patchEvent, restoreEvent } from '#domains/events/edit/commands'
+import { cancelEvent, editEvent, restoreEvent } from '#domains/events/edit/commands'
 import { saveOrSendMessage } from '#domains/events/messages/commands'
 import { messageBody } from '#domains/events/messages/schema'
 import { enqueueThankYouJob } from '#domains/events/notes-recipients/store-schedule'
@@ -162,7 +162,7 @@ it('sends a guest and the organizer one email for a series', async () => {
 it.each([1, 4])('still reports an edit whose email was waiting, to a guest of %i dates', async (count) => {
   const { olga, dates } = await aLateSeries()
   const ana = await aGuest('Ana', ...dates.slice(0, count))
-  valued(await patchEvent(olga, dates[0].id, undefined, { place: 'Garden' }))
+  valued(await editEvent(olga, dates[0].id, undefined, { place: 'Garden' }))
 
   await correctEventTimes()
 
@@ -309,7 +309,7 @@ it('leaves a live event, also when it is saved', async () => {
   const event = await aLateEventIn(-90 * minute, hour)
 
   await correctEventTimes()
-  valued(await patchEvent(await aMember('Olga', 'organizer'), event.id, undefined, { summary: 'Bring a mug.' }))
+  valued(await editEvent(await aMember('Olga', 'organizer'), event.id, undefined, { summary: 'Bring a mug.' }))
 
   expect(await reread(event)).toMatchObject({ startsAt: event.startsAt, endsAt: event.endsAt, sequence: 0 })
 })

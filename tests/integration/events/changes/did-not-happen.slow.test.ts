@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { readTopicsToCarryOver } from '#domains/board/store/carry-over'
 import { previewDeleteOrUnpublish } from '#domains/events/changes/queries'
-import { patchEvent, publishEvent, unpublishEvent } from '#domains/events/edit/commands'
+import { editEvent, publishEvent, unpublishEvent } from '#domains/events/edit/commands'
 import { listPastEventsOfGuest } from '#domains/events/guests/store'
 import { getEvent } from '#domains/events/pages/queries'
 import { updateOrganizerCalendars } from '#domains/events/reminders/commands-organizers'
@@ -94,7 +94,7 @@ it('can’t be moved to the future, where its guests would have seats without kn
   const { olga, event } = await aPastEvent()
   valued(await unpublishEvent(olga, event.id))
 
-  expect(await patchEvent(olga, event.id, undefined, { date: '2099-01-08' })).toMatchObject({
+  expect(await editEvent(olga, event.id, undefined, { date: '2099-01-08' })).toMatchObject({
     failure: { message: expect.stringContaining('Copy it for another day') },
   })
 })

@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { commonEventFormValuesOf } from '#components/events/edit/event-form-values.ts'
-import { editEvent, patchEvent } from '#domains/events/edit/commands'
-import { eventEditBody, eventPatchBody } from '#domains/events/edit/schema'
+import { editEvent } from '#domains/events/edit/commands'
+import { editEventByRequest } from '#domains/events/edit/commands-api'
+import { eventPatchBody, eventPostBody } from '#domains/events/edit/schema'
 import { toEditableEvent } from '#domains/events/edit/view'
 import { anyEventBody } from '#domains/events/schema'
 import { eventSettings, pick, settingNames, settingsUnusedIn } from '#domains/events/schema-settings'
 import { editSeries } from '#domains/events/series/commands'
+import { editSeriesByRequest } from '#domains/events/series/commands-api'
 import { getEditableSeries } from '#domains/events/series/queries'
 import { seriesBody, seriesEditBody } from '#domains/events/series/schema'
 import { db } from '#lib/db/client'
@@ -25,12 +27,12 @@ const ways = {
     return [await readEvent(first)]
   },
   async 'an edit of an event by API'({ olga, first }, change) {
-    const { revision, ...input } = eventEditBody.parse({ ...toEditableEvent(await readEvent(first)), ...change })
-    valued(await editEvent(olga, first, revision, input))
+    const request = eventPostBody.parse({ ...toEditableEvent(await readEvent(first)), ...change })
+    valued(await editEventByRequest(olga, first, request, 'ignored'))
     return [await readEvent(first)]
   },
   async 'a partial edit of an event'({ olga, first }, change) {
-    valued(await patchEvent(olga, first, undefined, eventPatchBody.parse(change)))
+    valued(await editEventByRequest(olga, first, eventPatchBody.parse(change), 'refused'))
     return [await readEvent(first)]
   },
   async 'the form of a series'({ olga, id, first }, change) {
@@ -41,8 +43,8 @@ const ways = {
     return [await readSeries(id), await readEvent(first)]
   },
   async 'an edit of a series by API'({ olga, id, first }, change) {
-    const { revision, ...input } = seriesEditBody.parse({ ...valued(await getEditableSeries(olga, id)), ...change })
-    valued(await editSeries(olga, id, revision, input))
+    const request = seriesEditBody.parse({ ...valued(await getEditableSeries(olga, id)), ...change })
+    valued(await editSeriesByRequest(olga, id, request))
     return [await readSeries(id), await readEvent(first)]
   },
 } satisfies Record<string, (made: Awaited<ReturnType<typeof threeEvents>>, change: object) => Promise<object[]>>

@@ -1,12 +1,15 @@
 import type { ServerResponse } from 'node:http'
-import { beforeEach, expect, it } from 'vitest'
-import { PATCH, POST } from '#app/api/organize/events/[eventId]/route'
-import { editEvent } from '#domains/events/edit/api'
+import { beforeEach, describe, expect, it } from 'vitest'
+import { GET, PATCH, POST } from '#app/api/organize/events/[eventId]/route'
+import * as events from '#app/api/organize/events/route'
+import * as oneSeries from '#app/api/series/[seriesId]/route'
+import * as preview from '#app/api/series/preview/route'
+import * as series from '#app/api/series/route'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { editableColumnsOf } from '#domains/events/rules-event-row'
-import { settingNames } from '#domains/events/schema-settings'
 import { newAccessToken } from '#lib/auth/access-token'
 import { db } from '#lib/db/client'
+import type { Handler } from '#lib/http/handler/api-operation'
 import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { filledSettings } from '#tests/integration/events/edit/filled-settings'
@@ -23,15 +26,17 @@ beforeEach(async () => {
   authorization = `Bearer ${token}`
 })
 
-async function send(method: 'PATCH' | 'POST', eventId: string, body: object) {
+async function ask(route: Handler, params: Record<string, string>, body?: object) {
   const headers = { authorization, 'content-type': 'application/json' }
-  const request = new Request('http://127.0.0.1:3000/api', { method, headers, body: JSON.stringify(body) })
+  const sent = body && { method: 'POST', body: JSON.stringify(body) }
+  const request = new Request('http://127.0.0.1:3000/api', { headers, ...sent })
   const context = { response: {} as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
-  const route = { PATCH, POST }[method]
-  return (await withRequestContext(context, () => route(request, { params: Promise.resolve({ eventId }) }))).json()
+  return (await withRequestContext(context, () => route(request, { params: Promise.resolve(params) }))).json()
 }
 
-const patch = (eventId: string, body: object) => send('PATCH', eventId, body)
+const patch = (eventId: string, body: object) => ask(PATCH, { eventId }, body)
+const post = async (eventId: string, body: object) =>
+  ask(POST, { eventId }, { revision: (await read(eventId)).revision, ...body })
 const read = (id: string) => db().event.findUniqueOrThrow({ where: { id } })
 const fieldsOf = async (id: string) => editableColumnsOf(await read(id))
 
@@ -42,7 +47,7 @@ async function aFilledEvent() {
   return made.first
 }
 
-it.each<[object, object?]>([
+const changes: [object, object?][] = [
   [{}],
   [{ title: 'Tea' }],
   [{ capacity: 5 }],
@@ -57,7 +62,18 @@ it.each<[object, object?]>([
     { endTime: '01:00', endsAt: new Date('2099-01-09T09:00:00Z') },
   ],
   [{ mode: 'online' }, { mode: 'online', place: null, separateSeats: false, onlineSeats: null }],
-])('changes only what %j asks for', async (change, changed = change) => {
+]
+
+it.each(changes)('changes only what a POST of %j asks for', async (change, changed = change) => {
+  const id = await aFilledEvent()
+  const before = await fieldsOf(id)
+
+  expect(await post(id, change)).toBeNull()
+
+  expect(await fieldsOf(id)).toEqual({ ...before, ...changed })
+})
+
+it.each(changes)('changes only what a PATCH of %j asks for', async (change, changed = change) => {
   const id = await aFilledEvent()
   const before = await fieldsOf(id)
 
@@ -136,16 +152,146 @@ it('lets the event follow its series in all that was not sent, also if a move re
   expect(ownFields.toSorted()).toEqual(['capacity', 'date'])
 })
 
-it('says in the document which fields a full edit clears if it leaves them out', async () => {
-  const id = await aFilledEvent()
-  const before = await fieldsOf(id)
-  const { title, date, startTime, endTime, timeZone, revision } = await read(id)
+it('needs a revision for POST, which ignores settings that don’t fit the format', async () => {
+  const { id } = await anEvent({ mode: 'online' })
 
-  await send('POST', id, { title, date, startTime, endTime, timeZone, revision, mode: 'hybrid', place: before.place })
+  expect(await ask(POST, { eventId: id }, { title: 'Tea' })).toMatchObject({
+    fields: { revision: [expect.any(String)] },
+  })
+  expect(await post(id, { title: 'Tea', place: 'Room 6' })).toBeNull()
+  expect(await read(id)).toMatchObject({ title: 'Tea', place: null })
+})
 
-  const after = await fieldsOf(id)
-  const names = ['summary', 'links', ...settingNames] as const
-  const cleared = names.filter((name) => JSON.stringify(after[name]) !== JSON.stringify(before[name]))
-  expect(cleared).toEqual(['summary', 'links', 'joinUrl', 'capacity'])
-  for (const name of cleared) expect(editEvent.summary).toContain(`\`${name}\``)
+describe.each(Object.entries({ POST: post, PATCH: patch }))('%s', (_, send) => {
+  it('takes back all that GET returns', async () => {
+    const eventId = await aFilledEvent()
+    const before = await fieldsOf(eventId)
+
+    await send(eventId, { ...(await ask(GET, { eventId })), title: 'Tea' })
+
+    expect(await fieldsOf(eventId)).toEqual({ ...before, title: 'Tea' })
+  })
+
+  it.each([
+    [{ status: 'cancelled' }, 'status'],
+    [{ slug: 'tea' }, 'slug'],
+    [{ cancelReason: 'Snow.' }, 'cancelReason'],
+    [{ joinURL: 'https://call.example.org' }, 'joinURL'],
+    [{ with: [{ name: 'Acme', link: 'https://example.org' }] }, 'link'],
+  ])('refuses %j by name', async (change, name) => {
+    const { id } = await anEvent()
+    const before = await read(id)
+
+    const { status, fields } = await send(id, { title: 'Tea', ...change })
+
+    expect([status, JSON.stringify(fields)]).toEqual([422, expect.stringContaining(name)])
+    expect(await read(id)).toEqual(before)
+  })
+
+  it('calls an edit stale, and not a change of the slug, if the event got a new title meanwhile', async () => {
+    const { id: eventId } = await anEvent()
+    const opened = await ask(GET, { eventId })
+    await patch(eventId, { title: 'Tea' })
+
+    expect(await send(eventId, opened)).toMatchObject({ code: 'edited-meanwhile' })
+  })
+})
+
+const tea = { title: 'Tea', startTime: '18:00', endTime: '19:00', mode: 'online' }
+const weekly = {
+  ...tea,
+  timeZone: 'UTC',
+  repeat: 'weekly',
+  weekday: 'TH',
+  from: '2099-01-01',
+  ahead: 1,
+  publishes: true,
+}
+
+it.each([
+  ['an event', events.POST, { ...tea, date: '2099-01-08' }],
+  ['a series', series.POST, weekly],
+  ['the preview of a series', preview.POST, weekly],
+])('refuses %s with a misspelled field', async (_, route, fields) => {
+  expect(await ask(route, {}, { ...fields, timezone: 'Asia/Tokyo' })).toMatchObject({
+    status: 422,
+    fields: { body: [expect.stringContaining('timezone')] },
+  })
+  expect(await db().event.count()).toBe(0)
+})
+
+it.each([
+  [{}, 5],
+  [{ inviteDays: 2 }, 2],
+  [{ inviteDays: null }, null],
+])('invites to a new series as the form does by default: %j', async (choice, inviteDays) => {
+  await ask(series.POST, {}, { ...weekly, ...choice })
+
+  expect(await db().series.findMany()).toMatchObject([{ inviteDays }])
+})
+
+it('previews a new series only with all its fields', async () => {
+  expect(await ask(preview.POST, {}, weekly)).toMatchObject({ dates: [{ startsAt: '2099-01-01T18:00:00.000Z' }] })
+  expect(await ask(preview.POST, {}, tea)).toMatchObject({ status: 422, fields: { from: [expect.any(String)] } })
+})
+
+describe('an edit of a series', () => {
+  async function aFilledSeries() {
+    const filled = { mode: 'hybrid', ...filledSettings, until: '2099-12-31', inviteDays: '3' }
+    const { id: seriesId, first } = await threeEvents(filled)
+    const get = () => ask(oneSeries.GET, { seriesId })
+    const before = await get()
+    const edit = (change: object) => ask(oneSeries.POST, { seriesId }, { revision: before.revision, ...change })
+    return { seriesId, first, before, get, edit }
+  }
+
+  it.each<[object, object?]>([
+    [{}],
+    [{ capacity: 5 }],
+    [{ separateSeats: true }],
+    [{ chathamHouse: true }],
+    [{ inviteDays: null }],
+    [{ until: null }, { until: undefined }],
+    [{ until: '' }, { until: undefined }],
+    [{ summary: null }, { summary: '' }],
+  ])('changes only what %j asks for', async (change, changed = change) => {
+    const { before, get, edit } = await aFilledSeries()
+
+    expect(await edit(change)).toBeNull()
+
+    expect(await get()).toEqual({ ...before, ...changed, revision: before.revision + 1, dates: expect.any(Array) })
+  })
+
+  it('is previewed with only what it sends', async () => {
+    const { seriesId: id } = await aFilledSeries()
+
+    expect(await ask(preview.POST, {}, { id })).toMatchObject({ changed: 0, removed: 0, newInvitation: null })
+    expect(await ask(preview.POST, {}, { id, capacity: 5 })).toMatchObject({ changed: 3 })
+  })
+
+  it('takes back all that GET returned, in any order, although someone has RSVP’d since', async () => {
+    const { first, before, edit } = await aFilledSeries()
+    await db().event.update({ where: { id: first }, data: { approves: false } })
+    valued(await rsvpAsMember(await aMember('Ana'), first))
+    const dates = before.dates.map((date: object) => Object.fromEntries(Object.entries(date).reverse()))
+
+    expect(await edit({ ...before, dates, title: 'Tea' })).toBeNull()
+  })
+
+  it.each([
+    [{ activity: 'ended' }, 'activity'],
+    [{ break: { from: '2099-02-01' } }, 'break'],
+    [{ dates: [] }, 'dates'],
+    [{ weekDay: 'MO' }, 'weekDay'],
+    [{ place: null }, 'place'],
+    [{ until: '2098-01-01' }, 'until'],
+    [{ startTime: '23:30' }, 'endTime'],
+  ])('refuses %j by name', async (change, name) => {
+    const { before, get, edit } = await aFilledSeries()
+
+    const { status, fields } = await edit(change)
+
+    expect([status, JSON.stringify(fields)]).toEqual([422, expect.stringContaining(name)])
+    expect(await get()).toEqual(before)
+  })
 })

@@ -68,7 +68,6 @@ it('never reuses an old URL for another event, but for the same one', async () =
     await transaction((tx) =>
       insertEvent(tx, {
         ...sample,
-        capacity: null,
         ...mergeSettings({ mode: 'online' }),
         links: [],
       }),

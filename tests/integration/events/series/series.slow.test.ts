@@ -21,6 +21,7 @@ import {
   getSeriesForOrganizer,
   getSeriesList,
   listSeries,
+  previewNewSeries,
   previewSeriesEdit,
   previewSeriesEnd,
 } from '#domains/events/series/queries'
@@ -110,14 +111,14 @@ it('starts new events as drafts if the organizer wants to look at each first', a
 
 it('shows the next dates before anything is saved', async () => {
   const olga = await aMember('Olga', 'organizer')
-  const plan = valued(await previewSeriesEdit(olga, null, seriesInput({ until: '2099-03-31' })))
+  const plan = valued(await previewNewSeries(olga, seriesInput({ until: '2099-03-31' })))
   expect(plan).toMatchObject({ goesOn: false, changed: 0, emails: 0 })
   expect(plan.dates.map(({ startsAt }) => startsAt)).toEqual([
     '2099-01-09T02:00:00.000Z',
     '2099-02-13T02:00:00.000Z',
     '2099-03-13T01:00:00.000Z',
   ])
-  expect(valued(await previewSeriesEdit(olga, null, seriesInput())).goesOn).toBe(true)
+  expect(valued(await previewNewSeries(olga, seriesInput())).goesOn).toBe(true)
   expect([await db().series.count(), await db().event.count()]).toEqual([0, 0])
 })
 
@@ -354,7 +355,7 @@ it('refuses a series whose dates have all passed, and an edit of an outdated rev
 it('is for organizers', async () => {
   const { id } = await aSeries()
   for (const actor of [visitor, await aMember('Mia')]) {
-    expect(codeOf(await previewSeriesEdit(actor, null, seriesInput()))).toBe('organizers-only')
+    expect(codeOf(await previewNewSeries(actor, seriesInput()))).toBe('organizers-only')
     expect(codeOf(await getSeriesForOrganizer(actor, id))).toBe('organizers-only')
     expect(await listSeries(actor)).toEqual([])
   }

@@ -1,27 +1,22 @@
-import { programChoicesOf } from '#domains/events/changes/schema'
+import { toAnswerOfChange } from '#domains/events/changes/schema'
 import { editEvent, patchEvent, readWrittenEvent } from '#domains/events/edit/api'
-import * as commands from '#domains/events/edit/commands'
+import { editEventByRequest } from '#domains/events/edit/commands-api'
 import { getEditableEvent } from '#domains/events/edit/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
+import { ok } from '#lib/result'
 
 export const GET = handle(readWrittenEvent, ({ actor, params }) => getEditableEvent(actor, params.eventId))
 
-export const POST = handle(
-  editEvent,
-  ({ actor, params, body: { revision, emailGuests, emailInvited, note, samePlace, ...event } }) =>
-    runActionAs(actor, (organizer) => {
-      const choices = programChoicesOf({ emailGuests, emailInvited, note, samePlace })
-      return commands.editEvent(organizer, params.eventId, revision, event, choices)
-    }),
-)
+export const POST = handle(editEvent, async ({ actor, params: { eventId }, body }) => {
+  const stopped = await runActionAs(actor, (organizer) => editEventByRequest(organizer, eventId, body, 'ignored'))
+  return stopped.ok ? ok(toAnswerOfChange(stopped.value)) : stopped
+})
 
-export const PATCH = handle(
-  patchEvent,
-  ({ actor, params, body: { revision, emailGuests, emailInvited, note, samePlace, ...patch } }) =>
-    runActionAs(actor, async (organizer) => {
-      const choices = programChoicesOf({ emailGuests, emailInvited, note, samePlace })
-      const saved = await commands.patchEvent(organizer, params.eventId, revision, patch, choices)
-      return saved.ok ? getEditableEvent(organizer, params.eventId) : saved
-    }),
-)
+export const PATCH = handle(patchEvent, async ({ actor, params: { eventId }, body }) => {
+  const stopped = await runActionAs(actor, (organizer) => editEventByRequest(organizer, eventId, body, 'refused'))
+  if (!stopped.ok) return stopped
+
+  const event = await getEditableEvent(actor, eventId)
+  return event.ok ? ok({ ...event.value, ...toAnswerOfChange(stopped.value) }) : event
+})

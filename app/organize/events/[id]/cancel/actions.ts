@@ -17,6 +17,6 @@ export async function cancel(_before: FormState, form: FormData): Promise<FormSt
   return runForm(form, cancelForm, {
     command: (actor, input) => cancelEvent(actor, input.id, input.reason, input),
     done: ({ id }, { stopped }) =>
-      redirect(`${paths.organizeEvent(id)}?done=${stopped ? 'cancelled-stopped' : 'cancelled'}`),
+      redirect(`${paths.organizeEvent(id)}?done=${stopped.length > 0 ? 'cancelled-stopped' : 'cancelled'}`),
   })
 }

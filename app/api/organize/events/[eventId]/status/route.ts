@@ -1,22 +1,30 @@
-import { programChoicesOf } from '#domains/events/changes/schema'
+import { toAnswerOfChange } from '#domains/events/changes/schema'
 import { changeEventStatus } from '#domains/events/edit/api'
 import { cancelEvent, deleteDraft, publishEvent, restoreEvent, unpublishEvent } from '#domains/events/edit/commands'
 import type { EventStatusAction } from '#domains/events/edit/schema'
 import type { Actor } from '#lib/auth/actor'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
-import { ok, type Result } from '#lib/result'
+import { ok } from '#lib/result'
 
-function applyEventStatusChange(actor: Actor, eventId: string, input: EventStatusAction): Promise<Result<unknown>> {
-  if (input.action === 'publish') return publishEvent(actor, eventId)
-  if (input.action === 'unpublish') return unpublishEvent(actor, eventId)
-  if (input.action === 'delete') return deleteDraft(actor, eventId)
-  return input.action === 'cancel'
-    ? cancelEvent(actor, eventId, input.reason, input)
-    : restoreEvent(actor, eventId, programChoicesOf(input))
+async function applyEventStatusChange(actor: Actor, eventId: string, input: EventStatusAction) {
+  switch (input.action) {
+    case 'publish':
+      return publishEvent(actor, eventId)
+    case 'unpublish':
+      return unpublishEvent(actor, eventId)
+    case 'delete':
+      return deleteDraft(actor, eventId)
+    case 'cancel':
+      return cancelEvent(actor, eventId, input.reason, input)
+    case 'restore':
+      return restoreEvent(actor, eventId, input)
+  }
 }
 
-export const POST = handle(changeEventStatus, async ({ actor, params, body }) => {
-  const done = await runActionAs(actor, (organizer) => applyEventStatusChange(organizer, params.eventId, body))
-  return done.ok ? ok(null) : done
-})
+export const POST = handle(changeEventStatus, ({ actor, params, body }) =>
+  runActionAs(actor, async (organizer) => {
+    const done = await applyEventStatusChange(organizer, params.eventId, body)
+    return done.ok ? ok(toAnswerOfChange(done.value?.stopped ?? [])) : done
+  }),
+)
