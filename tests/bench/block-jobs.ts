@@ -81,7 +81,7 @@ export async function jobsOn(site: Site): Promise<Record<string, Job>> {
     'a photo of 12 megapixels': upload,
     Help: page(paths.help()),
     'a search in Help': page(`${paths.help()}?q=how+do+I+cancel+an+event`),
-    'a long page of Help': page(paths.help('upgrading')),
+    'a long page of Help': page(paths.help('recipes')),
     'a search': page(paths.search('retries and timeouts')),
     'the notes’ editor': page(paths.organizeNotesEditor(noted.id)),
     publishing: publish,
