@@ -1,61 +1,67 @@
-import { pageFieldName, trapFieldName } from '#domains/site/rules-doubtful-forms'
+import { trapFieldName } from '#domains/site/rules-doubtful-forms'
 import { recordUnconfirmedRequest } from '#domains/site/unconfirmed-requests'
 import { isOwnEmail } from '#lib/auth/actor'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
-import type { FormScreen } from '#lib/http/handler/handle-form'
-import type { SentForm } from '#lib/http/response/error-and-redirect-pages'
+import type { FormScreen, ScreenedCall } from '#lib/http/handler/handle-form'
+import { expectsHtmlPage, htmlResponse, type SentForm } from '#lib/http/response/error-and-redirect-pages'
+import { problemResponse } from '#lib/http/response/problem-response'
 import { newId } from '#lib/ids'
-import { hourMs } from '#lib/time/lengths'
-import { oneMorePressPage } from './one-more-press-page.ts'
+import { fail } from '#lib/result'
+import { hourMs, hourSeconds } from '#lib/time/lengths'
+import { t } from '#lib/translation/t'
+import { oneMorePressHtml } from './one-more-press-page.ts'
 
-// A doubtful form has no effect until its sender presses one more button, which programs that fill in any form don't do.
+// A doubtful request has no effect until it is repeated with a token. A person does that by pressing one more button, which
+// bots that fill in any form don't do.
 
-const tokenFieldName = 'pressToken'
+/** For every request with which a stranger causes an email. Its operation lists the refusal `one-more-press`. */
+export const screenEmailRequest: FormScreen = async (call, accept) => {
+  const { email = null } = call.body as { email?: string }
+  if (email && isOwnEmail(call.actor, email)) return accept()
 
-/** For every form with which a stranger causes an email. JSON and a program's form count too, but are never doubtful. */
-export const screenEmailRequest: FormScreen = async ({ actor, request, body, form }, accept) => {
-  const { email = null } = body as { email?: string }
-  if (email && isOwnEmail(actor, email)) return accept()
-
-  const state = form && stateOf(form)
-  const recorded =
-    state === 'doubtful' ? null : await recordUnconfirmedRequest(email, { onlyBelowLimit: state === 'first-press' })
-  if (form && !recorded) return oneMorePressPage(request, withToken(form), email)
+  const recorded = isTrapped(call)
+    ? null
+    : await recordUnconfirmedRequest(email, { onlyBelowLimit: !hasGoodToken(call) })
+  if (!recorded) return askForOneMorePress(call, email)
 
   const done = await accept()
-  if (!done.ok) await recorded?.undo()
+  if (!done.ok) await recorded.undo()
   return done
 }
 
 /** A conduct report has only the trap. It isn't counted, and nothing here depends on who sends it. */
-export const screenConductReport: FormScreen = async ({ request, form }, accept) =>
-  form && stateOf(form) === 'doubtful' ? oneMorePressPage(request, withToken(form), null) : accept()
+export const screenConductReport: FormScreen = async (call, accept) =>
+  isTrapped(call) ? askForOneMorePress(call, null) : accept()
 
-function stateOf(form: SentForm): 'from-program' | 'first-press' | 'second-press' | 'doubtful' {
-  const token = form.values[tokenFieldName]
-  if (token !== undefined) return isGoodToken(token, form) ? 'second-press' : 'doubtful'
-  if (form.values[trapFieldName]) return 'doubtful'
+const isTrapped = (call: ScreenedCall) => Boolean(call.form?.values[trapFieldName]) && !hasGoodToken(call)
 
-  // The API offers plain forms, and a program would take the page that asks for a press for a success.
-  return form.values[pageFieldName] === undefined ? 'from-program' : 'first-press'
+function hasGoodToken(call: ScreenedCall): boolean {
+  const token = readToken(call.pressToken ?? '')
+  return token !== null && checkToken(token, tokenScopeOf(call), new Date()) === 'good'
 }
 
-function isGoodToken(text: string, form: SentForm): boolean {
-  const token = readToken(text)
-  return token !== null && checkToken(token, tokenScopeOf(form), new Date()) === 'good'
+/** A browser gets the token in a page with a button, and a program in a refusal. */
+async function askForOneMorePress(call: ScreenedCall, email: string | null): Promise<Response> {
+  const { request, form } = call
+  const pressToken = makeToken(newId(), new Date(Date.now() + hourMs), tokenScopeOf(call))
+
+  // The wait is only for clients that ignore the token. It is fixed, since the real one would tell when someone confirmed.
+  const message = t('Nothing was sent yet. Repeat the request with this pressToken.')
+  const { failure } = fail('limited', 'one-more-press', message, { retryAfter: hourSeconds })
+  const refusal = problemResponse({ ...failure, pressToken })
+  if (!form || !expectsHtmlPage(request.method, (name) => request.headers.get(name))) return refusal
+
+  const values = { ...Object.fromEntries(typedFieldsOf(form)), pressToken }
+  return htmlResponse(await oneMorePressHtml(request, { ...form, values }, email), refusal.headers, refusal.status)
 }
 
-function withToken(form: SentForm): SentForm {
-  const token = makeToken(newId(), new Date(Date.now() + hourMs), tokenScopeOf(form))
-  return { ...form, values: { ...Object.fromEntries(typedFieldsOf(form)), [tokenFieldName]: token } }
-}
-
-/** A token fits one form with these values. Browsers rewrite the line breaks in a hidden field. */
-function tokenScopeOf(form: SentForm): TokenScope {
-  const fields = typedFieldsOf(form).map(([name, value]) => [name, value.replace(/\r\n?/g, '\n')])
-  return { purpose: 'one-more-press', subject: JSON.stringify([form.action, fields.sort()]), generation: 0 }
+/** A token fits one path with these values. Browsers rewrite the line breaks in a hidden field. */
+function tokenScopeOf({ request, body, form }: ScreenedCall): TokenScope {
+  const fields = form && typedFieldsOf(form).map(([name, value]) => [name, value.replace(/\r\n?/g, '\n')])
+  const subject = JSON.stringify([new URL(request.url).pathname, fields?.sort() ?? body])
+  return { purpose: 'one-more-press', subject, generation: 0 }
 }
 
 function typedFieldsOf({ values }: SentForm): [string, string][] {
-  return Object.entries(values).filter(([name]) => name !== trapFieldName && name !== tokenFieldName)
+  return Object.entries(values).filter(([name]) => name !== trapFieldName && name !== 'pressToken')
 }

@@ -5,12 +5,7 @@ import type { SiteView } from '#domains/site/view'
 import type { Theme } from '#lib/http/color-themes'
 import { siteStylesheets } from '#lib/http/page-files'
 import type { ApiRequest } from '#lib/http/request-url-and-headers'
-import {
-  hiddenFieldsHtml,
-  htmlResponse,
-  type SentForm,
-  secondPressScriptHtml,
-} from '#lib/http/response/error-and-redirect-pages'
+import { hiddenFieldsHtml, type SentForm, secondPressScriptHtml } from '#lib/http/response/error-and-redirect-pages'
 import { themeOf } from '#lib/http/theme-cookie'
 import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
@@ -26,7 +21,7 @@ const fontVariables = {
 }
 
 /** Answers a doubtful form. Next renders no page for a route's POST, and a redirect would have to store the values. */
-export async function oneMorePressPage(request: ApiRequest, form: SentForm, email: string | null): Promise<Response> {
+export async function oneMorePressHtml(request: ApiRequest, form: SentForm, email: string | null): Promise<string> {
   const title = t('Nothing was sent yet')
   const lead = t('Please press once more. That helps us keep out spam.')
   const address = email
@@ -42,8 +37,7 @@ ${hiddenFieldsHtml(form.values)}    ${address}
   </form>
   ${secondPressScriptHtml()}`
 
-  const html = sitePageHtml(await getSite(), themeOf(request.headers.get('cookie')), title, content)
-  return htmlResponse(html, new Headers(), 200)
+  return sitePageHtml(await getSite(), themeOf(request.headers.get('cookie')), title, content)
 }
 
 /** The look of layout.tsx, without React or a menu. It shows only what a stranger sees of a site for members only. */

@@ -1,19 +1,13 @@
 import type { ReactNode } from 'react'
-import { pageFieldName, trapFieldName } from '#domains/site/rules-doubtful-forms'
+import { trapFieldName } from '#domains/site/rules-doubtful-forms'
 import { t } from '#lib/translation/t'
 
-/**
- * A field that only bots fill in, and one that marks the form as our page's: see app/_shared/doubtful-forms.ts. The label is
- * for browsers without styles.
- */
+/** A field that only bots fill in: see app/_shared/doubtful-forms.ts. The label is for browsers without styles. */
 export function TrapField(): ReactNode {
   return (
-    <>
-      <input type="hidden" name={pageFieldName} value="1" />
-      <label className="hidden" aria-hidden="true">
-        {t('Leave this empty')}
-        <input type="text" name={trapFieldName} tabIndex={-1} autoComplete="off" />
-      </label>
-    </>
+    <label className="hidden" aria-hidden="true">
+      {t('Leave this empty')}
+      <input type="text" name={trapFieldName} tabIndex={-1} autoComplete="off" />
+    </label>
   )
 }

@@ -31,7 +31,7 @@ export const askForSignIn = operation({
   body: signInBody,
   examples: [{ email: 'ana@example.org' }],
   answers: { 202: z.strictObject({ request: z.uuid() }) },
-  refusals: { 429: ['too-many'] },
+  refusals: { 429: ['too-many', 'one-more-press'] },
 })
 
 export const signInWithCode = operation({
@@ -126,7 +126,7 @@ export const offerSomething = operation({
     201: z.strictObject({ confirmed: z.literal(true) }),
     202: z.strictObject({ confirmed: z.literal(false) }),
   },
-  refusals: { 403: ['removed', 'own-address-only'], 429: ['too-many'] },
+  refusals: { 403: ['removed', 'own-address-only'], 429: ['too-many', 'one-more-press'] },
 })
 
 export const confirmOfferLink = operation({
@@ -154,7 +154,7 @@ export const subscribe = operation({
   body: subscribeBody,
   examples: [{ email: 'ana@example.org' }],
   answers: { 202: emptyObject },
-  refusals: { 403: ['own-address-only'], 429: ['too-many'] },
+  refusals: { 403: ['own-address-only'], 429: ['too-many', 'one-more-press'] },
 })
 
 export const answerSubscription = operation({

@@ -54,15 +54,24 @@ export type FormCall<P extends Schema, B extends z.ZodType> = {
 /** If a form is accepted, a browser goes to `to` (via a forwarding page for other sites), and a program gets `json`. */
 export type FormResult = { to: string; status?: number; json?: unknown; cookies?: string[] }
 
-/** Decides whether a valid request takes effect: calls `accept`, or answers with a page. `form` is null for JSON. */
+/** A valid request. `form` is null for JSON. */
+export type ScreenedCall = {
+  actor: Actor
+  request: ApiRequest
+  body: unknown
+  form: SentForm | null
+  pressToken: string | undefined
+}
+
+/** Decides whether a valid request takes effect: calls `accept`, or answers it. */
 export type FormScreen = (
-  call: { actor: Actor; request: ApiRequest; body: unknown; form: SentForm | null },
+  call: ScreenedCall,
   accept: () => Promise<Result<FormResult>>,
 ) => Promise<Result<FormResult> | Response>
 
 type Screening<P extends Schema, B extends z.ZodType> = {
   screen?: FormScreen
-  /** Finds mistakes that the schema can't know. They are shown instead of the page of `screen`. */
+  /** Finds mistakes that the schema can't know. They are shown instead of the answer of `screen`. */
   validate?: (call: FormCall<P, B>) => Promise<Result<unknown>>
 }
 
@@ -165,10 +174,12 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     return data.ok ? ok({ params: params.value, kind, data: data.value }) : data
   }
 
-  const screenedWork = async (call: FormCall<P, B>, sent: SentForm | null) => {
+  const screenedWork = async (call: FormCall<P, B>, kind: 'json' | 'form', data: unknown) => {
     if (!spec.screen) return work(call)
 
-    const done = await spec.screen({ ...call, form: sent }, () => work(call))
+    const sent = sentFormOf(call.request, data)
+    const screened = { ...call, form: kind === 'form' ? sent : null, pressToken: sent.values.pressToken }
+    const done = await spec.screen(screened, () => work(call))
     if (!(done instanceof Response) || !spec.validate) return done
 
     const valid = await spec.validate(call)
@@ -183,7 +194,8 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     const done = body.ok
       ? await screenedWork(
           { actor: await actorOfCookieHeader(cookie), request, address, browser, params, body: body.value },
-          kind === 'form' ? sentFormOf(request, data) : null,
+          kind,
+          data,
         )
       : body
     if (done instanceof Response) return done

@@ -22,9 +22,19 @@ const problemSchema = {
     status: { type: 'integer' },
     code: { type: 'string' },
     fields: { type: 'object', additionalProperties: { type: 'array', items: { type: 'string' } } },
+    pressToken: {
+      type: 'string',
+      description:
+        'Comes with the code `one-more-press`: too many requests are unconfirmed, so this one had no effect. Repeat it with this field added, without waiting.',
+    },
   },
   required: ['type', 'title', 'detail', 'status', 'code'],
   additionalProperties: false,
+}
+
+const pressTokenField = {
+  type: 'string',
+  description: 'From the refusal `one-more-press`. It lets a request with the same path and values pass, for an hour.',
 }
 
 /** Converts a schema. Its parts that have an `id` in their metadata become references, and are returned as `named`. */
@@ -120,8 +130,11 @@ function parametersOf(schema: z.ZodType, place: 'path' | 'query'): Json[] {
   }))
 }
 
-function openApiRequestBodyOf({ body, form, examples = [] }: Operation & { body: z.ZodType }): Json {
+function openApiRequestBodyOf({ body, form, refusals, examples = [] }: Operation & { body: z.ZodType }): Json {
   const schema = toJsonSchema(body, 'input').json
+  if (refusals?.[429]?.includes('one-more-press'))
+    schema.properties = { ...(schema.properties as Json | undefined), pressToken: pressTokenField }
+
   const named = Object.fromEntries(examples.map((value, at) => [`example${at + 1}`, { value }]))
   return {
     description: `Up to ${Math.floor(bodyLimitOf(body) / 1024)} KB.`,

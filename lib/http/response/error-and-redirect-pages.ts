@@ -77,7 +77,7 @@ export function externalRedirectPage(to: string, cookies: readonly string[]): Re
  * Whether a browser sent this request by submitting a form or following a link. `Accept: text/html` alone doesn't prove
  * that, since some HTTP libraries send it by default.
  */
-function expectsHtmlPage(method: string | undefined, header: HeaderOf): boolean {
+export function expectsHtmlPage(method: string | undefined, header: HeaderOf): boolean {
   if (!header('accept')?.includes('text/html')) return false
   return method === 'POST' ? !/json/i.test(header('content-type') ?? '') : header('sec-fetch-dest') === 'document'
 }

@@ -79,7 +79,7 @@ test('guests answer “Still coming?” the day before, and rate the event after
   const next = (await page.getByRole('link', { name: 'See the next event' }).getAttribute('href')) ?? ''
   const asked = page.waitForResponse(`**/api${next}/rsvps/link`)
   await page.getByRole('button', { name: 'Email me my link' }).click()
-  expect((await asked).request().postDataJSON()).toEqual({ email: ana, fromPage: '1', remarks: '' })
+  expect((await asked).request().postDataJSON()).toEqual({ email: ana, remarks: '' })
   await expect(page.locator('#rsvp')).toContainText('Check your email')
 
   await signInAs(page, 'organizer')

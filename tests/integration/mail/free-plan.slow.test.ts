@@ -11,7 +11,7 @@ import { createSite } from '#domains/site/store'
 import { workers } from '#domains/wire'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
-import { postForm, postFormAsPerson, postPageForm } from '#tests/integration/support/forms'
+import { asksForPress, postForm, postFormAsPerson, postPageForm } from '#tests/integration/support/forms'
 import { announce, timesIn } from '#tests/integration/support/invited-people'
 import { outbox } from '#tests/integration/support/mails'
 import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
@@ -86,7 +86,7 @@ async function sendTenJunkForms(slug: string) {
     const route = [rsvp, subscribe, signIn][count % 3] ?? rsvp
     const values = { name: 'Seller', email: `stranger-${Date.now()}-${count}@example.org` }
     const answer = await postPageForm(route, values, { params: { slug }, address: '203.0.113.99' })
-    expect([200, 303]).toContain(answer.status)
+    expect(answer.status === 303 || (await asksForPress(answer))).toBe(true)
   }
 }
 

@@ -1,17 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
-import { createElement } from 'react'
-import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { TrapField } from '#components/layout/trap-field.tsx'
-import { pageFieldName } from '#domains/site/rules-doubtful-forms'
 
-it('marks a form as our page’s, with a value that programs copy', () => {
-  expect(renderToStaticMarkup(createElement(TrapField))).toContain(
-    `<input type="hidden" name="${pageFieldName}" value="1"/>`,
-  )
-})
-
-it('is in each form with a screened route, which would otherwise pass as a program’s', () => {
+it('has the trap in each form with a screened route', () => {
   const screened =
     /paths\.api\.(?:rsvps|rsvpLink|rememberedRsvpLink|notesRequests|offers|reports|signIn|subscriptions)\(/
   const lacksTrap = (form: string) => screened.test(form) && !form.includes('<TrapField />')

@@ -154,7 +154,7 @@ export const askForRememberedLink = operation({
   body: z.object({}),
   examples: [{}],
   answers: { 202: z.strictObject({}) },
-  refusals: { 404: ['no-such-event'], 409: ['event-cancelled', 'event-over'], 429: ['too-many'] },
+  refusals: { 404: ['no-such-event'], 409: ['event-cancelled', 'event-over'], 429: ['too-many', 'one-more-press'] },
 })
 
 export const forgetInvitation = operation({

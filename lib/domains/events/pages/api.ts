@@ -70,7 +70,7 @@ export const askForSeat = operation({
     403: ['own-address-only'],
     404: ['no-such-event'],
     409: ['event-cancelled', 'event-over', 'rsvps-closed'],
-    429: ['too-many'],
+    429: ['too-many', 'one-more-press'],
   },
 })
 
@@ -103,7 +103,7 @@ export const askForLink = operation({
   body: resendLinkBody,
   examples: [{ email: 'ana@example.org' }],
   answers: { 202: z.strictObject({}) },
-  refusals: { 404: ['no-such-event'], 409: ['event-cancelled', 'event-over'], 429: ['too-many'] },
+  refusals: { 404: ['no-such-event'], 409: ['event-cancelled', 'event-over'], 429: ['too-many', 'one-more-press'] },
 })
 
 export const giveFeedback = operation({

@@ -20,7 +20,7 @@ export const askForNotes = operation({
     403: ['own-address-only', 'removed'],
     404: ['no-such-event'],
     409: ['event-cancelled'],
-    429: ['too-many'],
+    429: ['too-many', 'one-more-press'],
   },
 })
 
