@@ -202,7 +202,7 @@ test('Unpublish on a stale page leaves notes that were shared since, and says so
   await button(page, 'Unpublish').click()
   await page.getByRole('alertdialog').getByRole('button', { name: 'Unpublish' }).click()
 
-  await expect(page.getByText(/^Nothing has changed just now/)).toBeVisible()
+  await expect(page.getByText(/^Nothing was taken back/)).toBeVisible()
   await expect(button(page, 'Stop sharing')).toBeVisible()
   expect((await notes()).revision).toBe(revision)
 })

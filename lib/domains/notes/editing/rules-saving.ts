@@ -66,7 +66,7 @@ export function checkReadersAreAsSeen(notes: NotesReaders, seenReaders: string):
 }
 
 export const readersChangedText = (): string =>
-  t('Nothing has changed just now: someone shared or published these notes again after you opened this page.')
+  t('Nothing was taken back: someone shared or published these notes after you opened this page.')
 
 /** A draft may have any text. Notes that have or get readers must be fit to publish. */
 export function checkTextFitsReaders(
