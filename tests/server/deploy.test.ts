@@ -255,7 +255,14 @@ test(
       failure(/skips a release.*true or false.*The old version is installed, and serves/s),
     )
     expect(await buildsOn(server)).toEqual(Array(3).fill(oldBuild))
+
+    // A site that was stopped stays so, since another server may have migrated meanwhile.
+    await server.must('systemctl stop quorum')
+    expect(await deploy()).toMatchObject(failure(/true or false.*The site is stopped.*the first upgraded server/s))
+    expect((await server.run('systemctl is-active quorum')).output).toMatch(/^(inactive|failed)\n$/)
     server.write('/etc/quorum.env', settings)
+    await server.must(`npm install --prefix . ./packages/${oldBuild}.tgz && systemctl start quorum`)
+    await expect.poll(events, patiently).toBeTruthy()
 
     // It fails after some migrations, so the site stays stopped.
     const working = await laptop.git('rev-parse', 'HEAD')
@@ -278,7 +285,7 @@ test(
     expect(await installed()).toContain('Quorum 0.14.0')
 
     // A reload by hand is refused, and the old site keeps serving.
-    const newPackage = (await server.must(`ls packages/*.tgz | grep -v ${oldBuild}`)).trim()
+    const newPackage = (await server.must(`ls -t packages/*.tgz | grep -v ${oldBuild} | head -n 1`)).trim()
     const statuses = await statusesDuring(server, async () => {
       expect((await server.run(`npm install --prefix . ./${newPackage} && systemctl reload quorum`)).code).toBe(1)
     })

@@ -49,20 +49,15 @@ answers() {
 
 main_pid() { systemctl show --value --property=MainPID quorum; }
 
-# A reload ends once the new version listens. A start ends at once, so its migrations take their time in `answers_within`.
-reload() { systemctl reload-or-restart quorum 2>/dev/null && answers_within 180 "$1"; }
-restart() { systemctl restart quorum 2>/dev/null && answers_within 900 "$1"; }
-
+# serve BUILD reload|restart. A reload ends once the new version listens. A restart ends at once, before the migrations.
 serve() {
+  if [ "$2" = reload ]; then verb=reload-or-restart seconds=180; else verb=restart seconds=900; fi
   systemctl reset-failed quorum 2>/dev/null || true
-  "$2" "$1"
-}
-
-answers_within() {
+  systemctl $verb quorum 2>/dev/null || return
   pid=$(main_pid)
-  deadline=$(($(date +%s) + $1))
+  deadline=$(($(date +%s) + seconds))
 
-  until answers "$2"; do
+  until answers "$1"; do
     if [ "$pid" = 0 ] || [ "$(main_pid)" != "$pid" ] || [ "$(date +%s)" -gt $deadline ]; then return 1; fi
     sleep 1
   done
@@ -109,21 +104,22 @@ find_backup_before_migrations() {
     -regex '.*/quorum-[0-9TZ.-]*-before-[0-9a-z_]*\.backup\.gz' 2>/dev/null | LC_ALL=C sort | head -n 1
 }
 
-# The new package stays, and `before` goes, so that neither a reboot nor the next deploy starts the old one.
+# A new package stays, and `before` goes, so that neither a reboot nor the next deploy starts the old one.
 leave_stopped() {
   rm -rf $state/before
   cat <<END
 
-The site is stopped: its migrations have begun, and the old version can’t use the new schema.
+The site is stopped: the database may have the new schema, which the old version can’t use.
 Fix the cause, and deploy again. Or follow “Going back to an older release” in docs/backups.md, with these:
   The old package: $folder/packages/$old.tgz
-  The backup: $1
+  The backup: ${1:-the one that the first upgraded server made before it migrated}
 END
 }
 
 upgrade() {
   handover=$1
   started=$(date +%s.%6N)
+  old_pid=$(main_pid)
   remember_old_package
 
   echo "Installing the package while the site serves. A $handover follows"
@@ -139,8 +135,9 @@ upgrade() {
     if [ "$handover" = restart ]; then systemctl stop quorum; fi
   fi
 
+  # While an older release runs, no server migrates. If it was stopped, another server may have.
   backup=$(find_backup_before_migrations)
-  if [ "$handover" = restart ] && [ -n "$backup" ]; then leave_stopped "$backup"
+  if [ "$handover" = restart ] && { [ -n "$backup" ] || [ "$old_pid" = 0 ]; }; then leave_stopped "$backup"
   else put_old_package_back
   fi
 }
