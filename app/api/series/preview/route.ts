@@ -10,7 +10,7 @@ export const POST = handle(previewSeries, ({ actor, body }) =>
     if (body.id) return previewSeriesEdit(organizer, body.id, body)
 
     // A new series needs the fields that an edit may leave out.
-    const series = parse(seriesBody, body)
+    const series = parse(seriesBody, { ...body, summary: body.summary ?? '' })
     return series.ok ? previewNewSeries(organizer, series.value) : series
   }),
 )

@@ -235,6 +235,12 @@ it('previews a new series only with all its fields', async () => {
   expect(await ask(preview.POST, {}, tea)).toMatchObject({ status: 422, fields: { from: [expect.any(String)] } })
 })
 
+it('previews a new series with an empty summary and every setting', async () => {
+  const fields = { ...weekly, mode: 'hybrid', ...filledSettings, summary: '', until: '' }
+
+  expect(await ask(preview.POST, {}, fields)).toMatchObject({ dates: [{ startsAt: '2099-01-01T18:00:00.000Z' }] })
+})
+
 describe('an edit of a series', () => {
   async function aFilledSeries() {
     const filled = { mode: 'hybrid', ...filledSettings, until: '2099-12-31', inviteDays: '3' }
