@@ -45,7 +45,11 @@ const resourceEdit = z.object({
   url: url.nullish(),
   author: author.nullish(),
   year: year.nullish(),
-  line: line.unwrap().exactOptional(),
+  line: line
+    .unwrap()
+    .nullable()
+    .transform((text) => text ?? '')
+    .exactOptional(),
   tags: tags.exactOptional(),
 })
 
