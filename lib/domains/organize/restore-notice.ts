@@ -1,5 +1,5 @@
 import { readEventCard } from '#domains/events/mail-parts/mail'
-import { getHeldItems, type NamedHeldItem } from '#domains/events/messages/hold-after-restore'
+import { getNamedHeldItems, type NamedHeldItem } from '#domains/events/messages/hold-after-restore'
 import { publicEvents } from '#domains/events/rules-status'
 import { enqueueMails } from '#domains/mail/outbox'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
@@ -53,6 +53,7 @@ export const restoreMails: Pick<MailTemplates, 'site-restored'> = {
     if (restore?.id !== auditEntryId || !(await listOrganizerEmails(db())).includes(to)) return null
 
     const site = await getSite()
+    const held = await getNamedHeldItems(restore.held)
     const time = `${formatTimestamp(restore.madeAt, site.timeZone, site.hourCycle)} ${shortZoneName(site.timeZone)}`
     return renderMail(
       withLabel(t('Restored from a backup'), isolateBidi(site.name)),
@@ -65,9 +66,9 @@ export const restoreMails: Pick<MailTemplates, 'site-restored'> = {
             }),
           ],
         },
-        ...whatToRedo(site).map((text) => ({ text })),
+        ...whatToRedo(site, held).map((text) => ({ text })),
         { link: { label: t('Open Organize'), url: env().siteUrl + paths.organize() } },
-        ...heldItemBlocks(await getHeldItems(restore.held)),
+        ...heldItemBlocks(held),
         ...(await readUpcomingEventBlocks(site)),
       ],
       organizerFooter(),
@@ -75,9 +76,13 @@ export const restoreMails: Pick<MailTemplates, 'site-restored'> = {
   },
 }
 
-function whatToRedo(site: SiteView): string[] {
+function whatToRedo(site: SiteView, held: NamedHeldItem[]): string[] {
   return [
-    t('If the site only moved to another server, there is nothing to redo.'),
+    held.length > 0
+      ? t(
+          'If the site only moved to another server, just send the invitations and messages that we held. They are listed below.',
+        )
+      : t('If the site only moved to another server, there is nothing to redo.'),
     t('Repeat later cancellations and changes first. Until then, guests get reminders for the events as they were.'),
     t('Ask guests who RSVP’d or canceled later to do it again. Links for those new RSVPs no longer work.'),
     t(

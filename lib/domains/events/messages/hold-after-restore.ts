@@ -23,14 +23,13 @@ export async function holdAfterRestore(): Promise<NamedHeldItem[]> {
   await queueUnfinishedAnnouncements()
 
   const held = await transaction(holdOverdue, db(), { timeout: 120_000 })
-  return getHeldItems(held)
+  return getNamedHeldItems(held)
 }
 
-/** Every restore queues this job. */
+/** Every restore queues this job, also one that emails no one. So until a worker has tried it, no worker has run. */
 async function isRestorePending(): Promise<boolean> {
-  const jobs = await db().$queryRaw<
-    unknown[]
-  >`SELECT 1 FROM graphile_worker.jobs WHERE task_identifier = 'tell-of-restore'`
+  const jobs = await db().$queryRaw<unknown[]>`
+    SELECT 1 FROM graphile_worker.jobs WHERE task_identifier = 'tell-of-restore' AND attempts = 0`
   return jobs.length > 0
 }
 
@@ -51,7 +50,7 @@ async function holdOverdue(tx: Tx): Promise<HeldItem[]> {
   return held
 }
 
-/** A silent restore has no entry in the audit log, and leaves an earlier one's alone. */
+/** Only a restore that emails the organizers has this job key, and an entry in the audit log. Others leave an earlier entry alone. */
 async function recordForEmail(tx: Tx, held: HeldItem[]): Promise<void> {
   await tx.$executeRaw`
     UPDATE "AuditEntry" a SET "detail" = jsonb_set(a."detail", '{held}', r."held" || ${JSON.stringify(held)}::text::jsonb)
@@ -68,7 +67,7 @@ async function unscheduleOverdueMessages(tx: Tx): Promise<string[]> {
 }
 
 /** Adds each message's subject, and each invited event's title. Leaves out those that were deleted since. */
-export async function getHeldItems(held: readonly HeldItem[]): Promise<NamedHeldItem[]> {
+export async function getNamedHeldItems(held: readonly HeldItem[]): Promise<NamedHeldItem[]> {
   const ids = held.map(({ id }) => id)
   const named = await db().$queryRaw<Omit<NamedHeldItem, 'waiting'>[]>`
     SELECT 'message' AS "kind", "id", "subject" AS "title", "eventId" FROM "GuestMessage" WHERE "id" = ANY(${ids}::uuid[])

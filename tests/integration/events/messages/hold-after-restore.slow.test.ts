@@ -173,6 +173,7 @@ it('puts an automatic invitation on hold only if it is overdue', async () => {
   expect(await stateOf(overdue.id)).toMatchObject({ state: 'open', held: true })
   expect(await stateOf(later.id)).toMatchObject({ state: 'open', sendsAt: expect.any(Date) })
   expect(await notice()).toMatch(new RegExp(`Raft night.*on hold.*${overdue.id}/announce`, 's'))
+  expect(await notice()).not.toContain('nothing to redo')
 
   valued(await announceEvent(olga, overdue.id))
   await runDueJobs()
