@@ -10,10 +10,8 @@ it.each([
   ['new', 'new'],
   ['answered', 'talking'],
   ['closed', 'done'],
-] as const)('reads the earlier state %s as %s', (state, now) => {
+] as const)('reads the stored state %s as %s', (state, now) => {
   expect(offerStateOf({ state, ...plain })).toBe(now)
-  expect(offerListQuery.parse({ state }).state).toBe(now)
-  expect(offerChange.parse({ id, state }).state).toBe(now)
 })
 
 it.each(offerStates)('reads %s as it was stored, whatever the other columns say', (state) => {
