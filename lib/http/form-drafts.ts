@@ -7,7 +7,7 @@ import { minuteMs } from '#lib/time/lengths'
 /** The values of a form, and why it was rejected. Without a failure, it was accepted, and its sender opens it again. */
 export type Draft = { values: Record<string, string>; failure: Failure | null }
 
-/** Marks an accepted form, in place of a failure. Stored drafts have this code, though it no longer fits. */
+/** Marks an accepted form, in place of a failure. The previous release reads this code while it serves beside this one. */
 const acceptedMark = { code: 'wrong-address' }
 
 /**

@@ -155,7 +155,7 @@ export const boardCommand = z.discriminatedUnion(
         .exactOptional()
         .describe('Ignores `details`, and lets a moderator change anyone’s waiting topic.'),
     }),
-    topicCommand('withdraw-topic'),
+    topicCommand('withdraw-topic').describe('Refused with `has-notes` if others have written notes on the topic.'),
     topicCommand('remove-topic'),
     topicCommand('offer-intro'),
     topicCommand('withdraw-intro'),
@@ -184,7 +184,7 @@ export const boardCommand = z.discriminatedUnion(
       .describe('Adds a takeaway to a discussed topic, for a day after closing. On an open board, use `add-line`.'),
     z.strictObject({ id, type: z.literal('change-name'), name: participantName }),
 
-    topicCommand('vote'),
+    topicCommand('vote').describe('Refused with `votes-moved` once a guest’s votes have moved to their RSVP.'),
     topicCommand('unvote'),
     z.strictObject({ id, type: z.literal('set-done'), done: z.boolean({ error: tLater('Say whether you’re done.') }) }),
     plainCommand('fresh-ballots'),

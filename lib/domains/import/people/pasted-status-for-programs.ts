@@ -4,8 +4,8 @@ import { labelOf } from './rules-pasted-lines.ts'
 type InLine = { hasName: boolean; hasOneAddress: boolean; isLast: boolean }
 
 /**
- * The parts of a line in which “maybe” or “waitlist” counts for the API and the command. They can't ask what
- * words mean, so reading a status elsewhere would leave out people whom a program expects.
+ * The parts of a line in which “maybe” or “waitlist” counts for the API and the command. Reading a status
+ * elsewhere, as the form does, would change whom an existing program imports.
  */
 export function textsThatCountForPrograms(
   { before, address, after }: WrittenPerson,

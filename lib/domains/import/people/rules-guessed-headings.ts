@@ -4,8 +4,8 @@ import { maySayNo } from './rules-status-in-words.ts'
 import { addressesIn, isNameOf, isWrittenLikeName, partsOf } from './rules-words.ts'
 
 /**
- * Guesses whether a line is a heading, for the API and the command. This decides whom a program imports, and which
- * headings its `meanings` find, so don't improve it.
+ * Guesses whether a line is a heading, for the API and the command. A better guess would change whom an existing program
+ * imports, and which headings its `meanings` find.
  */
 export function isGuessedHeading({ text, isCell }: ListLine, place: Place): boolean {
   const { isBelowHeading, isAfterGap, heading, next } = place

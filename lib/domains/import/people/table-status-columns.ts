@@ -50,7 +50,7 @@ export async function readStatusColumns(
     const read = readColumnStatuses(cells, reading, decisions, Boolean(eventId))
     if (!read) continue
     const listed = new Set(read.values.map(({ value }) => normalizeCellValue(value)))
-    // A program's `meanings` may call this column's phone numbers dates.
+    // An existing program may answer for this column's phone numbers as if they were dates.
     if (isBesideAddress) listed.add(anyDate)
     const stray = decisions.find(({ value }) => value !== undefined && !listed.has(normalizeCellValue(value)))
     if (stray)

@@ -49,7 +49,6 @@ const commands = { draft: saveNotesDraft, save: saveNotes, share: shareNotes, pu
 const done = { share: 'shared', publish: 'published' }
 const textRefOf = (eventId: string): TextRef => ({ textKind: 'notes', textId: eventId })
 
-/** Saves the notes. */
 export async function writeNotes(_before: TextFormState, form: FormData): Promise<TextFormState> {
   const which = parse(eventIdForm, formValues(form))
   if (!which.ok) return { failure: which.failure, values: formValues(form) }
