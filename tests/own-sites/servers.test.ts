@@ -41,7 +41,7 @@ beforeAll(async () => {
 
 afterAll(() => stack.disposeAsync())
 
-/** Makes the database and the cookie of a release that named cookies after its data folder, here that of the second server. */
+/** Makes the database and the cookie of a release that named cookies after its data folder's `id`, which both servers get. */
 async function signInUnderEarlierRelease(): Promise<string> {
   const earlier = (await migrationNames()).filter((name) => name < '20261225195500_installation')
   await applyMigrations(site.databaseUrl, earlier)
@@ -49,7 +49,10 @@ async function signInUnderEarlierRelease(): Promise<string> {
   const [personId, sid] = [newId(), newId()]
   await rows(...insertion('Person', { id: personId, email: 'olga@example.org', name: 'Olga', role: 'organizer' }))
   await rows(...insertion('Session', { id: sid, personId, userAgent: '', expiresAt: new Date(Date.now() + 3_600_000) }))
-  const name = `__Host-quorum-${dataFolderIdentityOf(site.servers[1].folder).instance}-session`
+
+  const { instance } = dataFolderIdentityOf(site.servers[1].folder)
+  writeFileSync(join(site.servers[0].folder, 'id'), instance)
+  const name = `__Host-quorum-${instance}-session`
   return `${name}=${await encode({ token: { sid }, secret: siteKey, salt: name, maxAge: 3_600 })}`
 }
 
