@@ -30,6 +30,9 @@ const zoneGroupByName = new Map(rawTimeZones.flatMap((group) => group.group.map(
 
 /** The zones with this abbreviation or common name: "EST", "EDT", "ET", "Eastern Time". */
 function findZonesByCommonName(typed: string): typeof rawTimeZones {
+  // An offset names no place, though the list has "GMT+2" as the summer time of a station in Antarctica.
+  if (/\d/.test(typed)) return []
+
   return rawTimeZones.filter(({ abbreviation, dstAbbreviation, alternativeName }) => {
     const allYear = abbreviation.replace(/ST$/, 'T')
     return [abbreviation, dstAbbreviation, allYear, alternativeName].some(

@@ -39,7 +39,7 @@ it.each([
   expect(timeZone.safeParse(typed).error?.issues[0]?.message).toContain(city)
 })
 
-it.each(['Mars/Olympus', '+05:30', 'UTC\u0000', '💥'])('rejects the zone %j', (typed) => {
+it.each(['Mars/Olympus', '+05:30', 'GMT+2', 'gmt+5', 'UTC\u0000', '💥'])('rejects the zone %j', (typed) => {
   expect(timeZone.safeParse(typed).error?.issues[0]?.message).toBe(
     'We don’t know that time zone. Choose a large city near you.',
   )
