@@ -36,6 +36,8 @@ const tags = z
   .max(tagLimits.count, { error: tLater('You can add up to {max} tags.', { max: tagLimits.count }) })
   .transform(distinctTags)
 
+const emptyIfNull = <T>(schema: z.ZodType<T>, empty: T) => schema.nullable().transform((value) => value ?? empty)
+
 /** The resource form's fields, typed as the API returns them, so that a client can post back a resource it has read. */
 const resourceEdit = z.object({
   title: title.exactOptional(),
@@ -45,12 +47,8 @@ const resourceEdit = z.object({
   url: url.nullish(),
   author: author.nullish(),
   year: year.nullish(),
-  line: line
-    .unwrap()
-    .nullable()
-    .transform((text) => text ?? '')
-    .exactOptional(),
-  tags: tags.exactOptional(),
+  line: emptyIfNull(line.unwrap(), '').exactOptional(),
+  tags: emptyIfNull(tags, []).exactOptional(),
 })
 
 const newResource = resourceEdit.extend({ title, kind, line, tags: tags.default([]) })

@@ -67,7 +67,10 @@ it.each<[object, object?]>([
     { author: null, year: null },
   ],
   [{ line: '', tags: [] }],
-  [{ line: null }, { line: '' }],
+  [
+    { line: null, tags: null },
+    { line: '', tags: [] },
+  ],
 ])('changes only %j of a resource', async (change, changed = change) => {
   const about = { author: 'Ongaro', year: 2014, line: 'Readable.', tags: ['logs'], startHere: true }
   const body = { title: 'Raft', kind: 'paper', url: 'https://example.org/raft', ...about }
