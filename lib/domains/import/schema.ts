@@ -61,7 +61,8 @@ export const importOptions = z.object({
 })
 export type ImportOptions = z.output<typeof importOptions>
 
-export const importBody = importOptions.extend({
+/** Unknown fields are refused, or a misspelled `dryRun` would import. */
+export const importBody = importOptions.strict().extend({
   text: z.string().optional(),
   file: z.string().meta({ contentEncoding: 'base64' }).optional(),
   fileName: z.string().max(255).optional(),

@@ -31,6 +31,7 @@ import * as roles from '../../../app/api/organize/events/[eventId]/roles/route.t
 import * as written from '../../../app/api/organize/events/[eventId]/route.ts'
 import * as status from '../../../app/api/organize/events/[eventId]/status/route.ts'
 import * as events from '../../../app/api/organize/events/route.ts'
+import * as importing from '../../../app/api/organize/import/route.ts'
 import * as oneSeries from '../../../app/api/series/[seriesId]/route.ts'
 import * as seriesStatus from '../../../app/api/series/[seriesId]/status/route.ts'
 import * as series from '../../../app/api/series/route.ts'
@@ -100,6 +101,27 @@ it.each([
   ]
   for (const step of steps) expect(await step()).toBeNull()
   expect(await outbox('invitation-changed')).toHaveLength(emails)
+})
+
+it('cancels nothing if the choice to keep silent is misspelled', async () => {
+  await db().person.update({ where: { id: olga.id }, data: { email: 'planner@example.org' } })
+  const { id: seriesId, first: eventId } = await threeEvents()
+  const silent = { reason: 'Snow.', emailinvited: false }
+
+  expect(await ask(status.POST, { eventId }, { action: 'cancel', ...silent })).toBe('invalid')
+  expect(await ask(status.POST, { eventId }, { action: 'restore', emailguests: false })).toBe('invalid')
+  for (const action of ['end', 'take-break'])
+    expect(await ask(seriesStatus.POST, { seriesId }, { action, ...silent })).toBe('invalid')
+
+  expect(await db().event.count({ where: { seriesId, status: 'published' } })).toBe(3)
+})
+
+it('imports no guest if `dryRun` is misspelled', async () => {
+  const { id: eventId } = await anEvent()
+  const list = { eventId, text: 'ana@example.org', consent: 'agreed', source: 'Our form' }
+
+  expect(await ask(importing.POST, {}, { ...list, dryrun: true })).toBe('invalid')
+  expect(await db().rsvp.count()).toBe(0)
 })
 
 it('writes, tries out, schedules, stops and sends a message, and says who got it', async () => {

@@ -46,11 +46,12 @@ export type EventEditRequest = z.output<typeof eventPatchBody>
 
 export const eventPostBody = z.preprocess(withoutUnusedFields, eventPatchBody.extend({ revision: revisionNumber }))
 
+/** Actions that email refuse unknown fields, or a misspelled `emailGuests: false` would send. */
 export const eventStatusBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('publish') }),
   z.object({ action: z.literal('unpublish') }),
-  z.object({ action: z.literal('cancel'), ...cancelBody.shape, ...emailChoices }),
-  z.object({ action: z.literal('restore'), ...choiceFields }),
+  z.strictObject({ action: z.literal('cancel'), ...cancelBody.shape, ...emailChoices }),
+  z.strictObject({ action: z.literal('restore'), ...choiceFields }),
   z.object({ action: z.literal('delete') }),
 ])
 export type EventStatusAction = z.output<typeof eventStatusBody>

@@ -128,10 +128,11 @@ export const seriesBreakBody = z.object({
 })
 export type SeriesBreak = Partial<z.output<typeof seriesBreakBody>>
 
+/** Actions that email refuse unknown fields, or a misspelled `emailGuests: false` would send. */
 export const seriesStatusBody = z.discriminatedUnion('action', [
-  seriesEndBody.extend({ action: z.literal('end') }),
+  seriesEndBody.extend({ action: z.literal('end') }).strict(),
   z.object({ action: z.literal('delete') }),
-  seriesBreakBody.extend({ action: z.literal('take-break') }),
+  seriesBreakBody.extend({ action: z.literal('take-break') }).strict(),
   z.object({ action: z.literal('resume') }),
   z.object({ action: z.literal('carry-on') }),
 ])
