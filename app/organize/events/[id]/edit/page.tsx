@@ -28,11 +28,17 @@ export default async function EditEventPage({
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
   const now = new Date()
+  const isOver = event.overAt <= now
   const place = event.mode === 'online' ? null : event.place
   return (
     <OrganizeEventLayout event={event} activePage="edit" done={(await searchParams).done}>
       <div className="mb-4 flex flex-wrap items-center gap-2">
         <h2 className="me-auto text-lead">{t('Edit event')}</h2>
+        {isOver ? (
+          <ButtonLink href={paths.organizeEventCopy(id)} variant="secondary" size="small">
+            {t('Copy event')}
+          </ButtonLink>
+        ) : null}
         {event.seriesId ? null : (
           <ButtonLink href={paths.organizeNewSeries(id)} variant="secondary" size="small">
             {t('Repeat event')}
@@ -52,7 +58,7 @@ export default async function EditEventPage({
         seriesId={event.seriesId}
         zones={zoneOptions()}
         button={t('Save')}
-        hint={saveButtonHintOf(event, event.overAt <= now)}
+        hint={saveButtonHintOf(event, isOver)}
       />
     </OrganizeEventLayout>
   )
