@@ -18,6 +18,16 @@ type Props = ButtonStyle & {
   children: ReactNode
 }
 
+/** The dialog is gone by the second click of a double click, which would press whatever was beneath it. */
+function ignoreSecondClick(): void {
+  const ignore = (event: UIEvent): void => {
+    if (event.detail < 2) return
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  document.addEventListener('click', ignore, { capture: true, once: true })
+}
+
 /** A button that asks for confirmation before it submits: in a modal dialog, or without JavaScript in a popover. */
 export function ConfirmButton({
   question,
@@ -37,6 +47,10 @@ export function ConfirmButton({
     dialog.current?.close()
     // `hidePopover` is missing in older browsers.
     dialog.current?.hidePopover?.()
+  }
+  const answer = (): void => {
+    close()
+    ignoreSecondClick()
   }
   const ask = (event: MouseEvent): void => {
     event.preventDefault()
@@ -70,12 +84,12 @@ export function ConfirmButton({
             type="submit"
             ref={submitter}
             className={buttonClass({ variant: isDestructive ? 'danger' : 'primary' })}
-            onClick={close}
+            onClick={answer}
             {...mark}
           >
             {yes}
           </button>
-          <Button variant="secondary" popoverTarget={id} popoverTargetAction="hide" onClick={close}>
+          <Button variant="secondary" popoverTarget={id} popoverTargetAction="hide" onClick={answer}>
             {no}
           </Button>
         </div>

@@ -205,4 +205,23 @@ test('Unpublish on a stale page leaves notes that were shared since, and says so
   await expect(page.getByText(/^Nothing was taken back/)).toBeVisible()
   await expect(button(page, 'Stop sharing')).toBeVisible()
   expect((await notes()).revision).toBe(revision)
+
+  await test.step('notes that are a draft again show so, and a double click presses nothing beneath', async () => {
+    await save({ action: 'publish' })
+    await open()
+    await save({ action: 'unpublish' })
+    await openNotesMenu(page)
+    await button(page, 'Unpublish').click()
+    const clicks = await page.evaluateHandle(() => {
+      const details: number[] = []
+      document.body.addEventListener('click', ({ detail }) => details.push(detail))
+      return details
+    })
+
+    await page.getByRole('alertdialog').getByRole('button', { name: 'Unpublish' }).dblclick()
+
+    await expect(page.getByText(/^Unpublished\. /)).toBeVisible()
+    await expect(page.getByText('Published for everyone')).toBeHidden()
+    expect(await clicks.jsonValue()).toEqual([1])
+  })
 })

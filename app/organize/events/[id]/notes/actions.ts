@@ -201,9 +201,10 @@ function takeBack(form: FormData, command: typeof stopSharingNotes, outcome: str
     command: (actor, { eventId, readersKey }) => command(actor, eventId, readersKey),
     done: ({ eventId }) => redirectAndResetForms(paths.organizeNotes(eventId), outcome),
     // A new page shows who reads the notes now, and has the button that fits.
-    refused: async ({ failure, values }, { eventId }) =>
-      failure.code === 'readers-changed'
-        ? redirectAndResetForms(paths.organizeNotes(eventId), failure.code)
-        : { failure, values },
+    refused: async ({ failure, values }, { eventId }) => {
+      if (failure.code === 'not-published') return redirectAndResetForms(paths.organizeNotes(eventId), outcome)
+      if (failure.code === 'readers-changed') return redirectAndResetForms(paths.organizeNotes(eventId), failure.code)
+      return { failure, values }
+    },
   })
 }
