@@ -1,4 +1,3 @@
-import { publishNotes } from '#domains/notes/editing/commands'
 import { addLinkOfNotes, countLinksToReview } from '#domains/notes/links-for-library'
 import { addResource } from '#domains/resources/commands-resources'
 import { getLibraryFirstPage } from '#domains/resources/first-page'
@@ -7,6 +6,7 @@ import { getLibrary } from '#domains/resources/queries-library'
 import { deleteTag, saveTag } from '#domains/resources/tags/commands'
 import { getTag } from '#domains/resources/tags/tags'
 import { visitor } from '#lib/auth/actor'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { Breach } from '#tests/season/breach'
 import { userStep } from '#tests/season/step'
 import { addLine } from '#tests/season/steps-notes'
@@ -25,7 +25,7 @@ export const addLinkFromNotes = userStep(
     const url = 'https://example.org/budgets-in-practice'
     const waiting = await countLinksToReview(organizer)
 
-    const published = await addLine(scene, publishNotes, `[Budgets in practice](${url}) has the graphs.\n- `)
+    const published = await addLine(scene, publishAndSendNow, `[Budgets in practice](${url}) has the graphs.\n- `)
     if (!published.ok) return published
     ensure((await countLinksToReview(organizer)) > waiting, 'To do doesn’t count the link.')
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { importFile } from '#domains/import/run/commands'
-import { publishNotes, saveNotes, startNotes } from '#domains/notes/editing/commands'
+import { saveNotes, startNotes } from '#domains/notes/editing/commands'
 import { confirmNotesRequest, requestNotesAsMember, requestNotesByEmail } from '#domains/notes/emails/email-requests'
 import { submitFeedback } from '#domains/notes/feedback/feedback'
 import { getNotesForEditor } from '#domains/notes/queries'
@@ -8,6 +8,7 @@ import { decideSuggestionFolder } from '#domains/resources/suggestions/suggestio
 import { getSite } from '#domains/site/queries'
 import { createSite } from '#domains/site/store'
 import { db } from '#lib/db/client'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { hasStarted, meetingOf } from '#tests/season/meetings'
 import { settle, type UserScene, userStep } from '#tests/season/step'
 import { lastToken } from '#tests/season/steps-guests'
@@ -32,7 +33,7 @@ export async function addLine({ world, user, event }: UserScene, save: typeof sa
   if (!done.ok) return done
   plant(world, word)
   const meeting = meetingOf(world, event)
-  const isPublic = save === publishNotes || status === 'published'
+  const isPublic = save === publishAndSendNow || status === 'published'
   meeting.editors.add(user.name)
   for (const { text } of wordsIn(world, markdown)) {
     meeting.saved.add(text)
@@ -63,7 +64,7 @@ async function inGerman<T>(act: () => Promise<T>): Promise<T> {
 }
 
 export const publish = userStep('PERSON publishes the notes of EVENT', ['organizer'], {}, (scene) => {
-  const act = () => addLine(scene, publishNotes)
+  const act = () => addLine(scene, publishAndSendNow)
   // Not drawn at random, which would change the seasons of all seeds.
   return scene.event.notes ? inGerman(act) : act()
 })

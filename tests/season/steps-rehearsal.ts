@@ -1,11 +1,12 @@
 import { deepStrictEqual } from 'node:assert'
-import { publishNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import { unpublishNotes } from '#domains/notes/editing/commands'
 import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
 import { getNotesForEditor } from '#domains/notes/queries'
 import { newOffersOf } from '#domains/notes/text/rules-board-offers'
 import { textOfMissingItem } from '#domains/notes/text/rules-missing-board-items'
 import { db } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { listen, type Order, send } from '#tests/season/boards'
 import { meetingOf } from '#tests/season/meetings'
 import { step, type UserScene } from '#tests/season/step'
@@ -73,7 +74,7 @@ export const publishDraft = stepOf(organizerName, 'publishes the draft', async (
   editors.add(organizerName)
   for (const { text } of wordsIn(world, markdown)) for (const texts of [saved, published]) texts.add(text)
 
-  return publishNotes(world.organizer, event.id, { markdown, revision })
+  return publishAndSendNow(world.organizer, event.id, { markdown, revision })
 })
 
 /** The notes remember exactly what the board has now, and so nothing of a rehearsal. */

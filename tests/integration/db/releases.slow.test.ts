@@ -19,7 +19,7 @@ import { seriesBody } from '#domains/events/series/schema'
 import { importFile } from '#domains/import/run/commands'
 import { getDailyLimit, setEmailsPerDay } from '#domains/mail/daily-limit'
 import { getActionsForBoard } from '#domains/notes/action-items/action-items'
-import { publishNotes, startNotes } from '#domains/notes/editing/commands'
+import { startNotes } from '#domains/notes/editing/commands'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import { notesRequestMails, sendRequestedNotes } from '#domains/notes/emails/email-requests'
 import { getNotes, getNotesForEditor } from '#domains/notes/queries'
@@ -43,6 +43,7 @@ import { exported } from '#tests/integration/support/community'
 import { invitations } from '#tests/integration/support/invitations'
 import { claimOf } from '#tests/integration/support/life'
 import { deliver, mailbox } from '#tests/integration/support/mails'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { switchDatabase } from '#tests/integration/support/other-database'
 import { aWebhook } from '#tests/integration/support/webhooks'
 import { runDueJobs } from '#tests/support/community/due-jobs'
@@ -407,7 +408,7 @@ it.each([
   for (const title of ['Notes sent', 'Notes to come']) {
     const { id } = await eventCalled(title)
     const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId: id } })
-    valued(await publishNotes(organizer, id, { markdown: '## Clocks', revision }))
+    valued(await publishAndSendNow(organizer, id, { markdown: '## Clocks', revision }))
     await emailNotesToGuests(id)
   }
 
@@ -485,7 +486,7 @@ describe.each([
     )
 
     const notes = await db().notes.findFirstOrThrow({ where: { event: { title: 'Pen and paper' } } })
-    valued(await publishNotes(organizer, notes.eventId, { markdown: '## Counting', revision: notes.revision }))
+    valued(await publishAndSendNow(organizer, notes.eventId, { markdown: '## Counting', revision: notes.revision }))
     await emailNotesToGuests(notes.eventId)
     expect(await db().outgoingMail.findMany({ where: { kind: 'notes-sent' } })).toMatchObject([
       { recipient: 'rita@example.org' },
@@ -549,7 +550,7 @@ it('sends the notes to a member who asked 0.8.0 for them', async () => {
 
   valued(await startNotes(organizer, id))
   const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId: id } })
-  valued(await publishNotes(organizer, id, { markdown: '## Seats', revision }))
+  valued(await publishAndSendNow(organizer, id, { markdown: '## Seats', revision }))
   await sendRequestedNotes(id)
 
   expect(await db().outgoingMail.findMany({ where: { kind: 'notes-sent' } })).toMatchObject([

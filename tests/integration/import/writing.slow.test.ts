@@ -5,12 +5,13 @@ import { readFilesIntoPlan } from '#domains/import/content/read-files-into-plan'
 import { openUpload } from '#domains/import/files/open-upload-or-path'
 import { importFile } from '#domains/import/run/commands'
 import type { ImportOptions } from '#domains/import/schema'
-import { publishNotes, saveNotes, saveNotesDraft, startNotes } from '#domains/notes/editing/commands'
+import { saveNotes, saveNotesDraft, startNotes } from '#domains/notes/editing/commands'
 import { getToDos } from '#domains/organize/organizer-to-dos'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { queued } from '#tests/integration/support/mails'
 import { aPage, aPaper } from '#tests/integration/support/mentions'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { statementsOf } from '#tests/integration/support/statements'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/community/factories'
@@ -83,7 +84,9 @@ it.each([
   for (const { notes, id, slug, title, mode, date, place, startsAt, endsAt, summary, summaryTree, status } of events) {
     await anEvent({ id, slug, title, mode, date, place, startsAt, endsAt, summary, summaryTree: summaryTree ?? {} })
     valued(await startNotes(olga, id))
-    valued(await (draft ? saveNotesDraft : publishNotes)(olga, id, { markdown: notes?.markdown ?? '', revision: 0 }))
+    valued(
+      await (draft ? saveNotesDraft : publishAndSendNow)(olga, id, { markdown: notes?.markdown ?? '', revision: 0 }),
+    )
     await db().event.update({ where: { id }, data: { status } })
   }
   expect(imported).toEqual(await derived())

@@ -27,6 +27,7 @@ import {
 } from '#tests/integration/support/board'
 import { aMeeting } from '#tests/integration/support/closed-meeting'
 import { deliver } from '#tests/integration/support/mails'
+import { publishAndSendNow } from '#tests/integration/support/notes'
 import { fromNow, hour } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
 
@@ -96,7 +97,7 @@ async function everythingOf({
   left,
 }: Awaited<ReturnType<typeof aMeetingWith>>) {
   const { markdown, revision } = await db().notes.findUniqueOrThrow({ where: { eventId } })
-  accepted(await publishNotes(organizer, eventId, { markdown, revision }))
+  accepted(await publishAndSendNow(organizer, eventId, { markdown, revision }))
   await emailNotesToGuests(eventId)
   await deliver()
   const next = await aBoard()

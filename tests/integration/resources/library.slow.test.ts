@@ -157,7 +157,7 @@ describe('a merge', () => {
   it('refuses a form that was open before it', async () => {
     const [from, into] = [await add('One', { year: 2014 }), await add('Two')]
     valued(await mergeResource(olga, from.id, into.id))
-    expect(codeOf(await editResource(olga, into.id, said('Two')))).toBe('edited-meanwhile')
+    expect(codeOf(await editResource(olga, into.id, said('Two', { year: '' })))).toBe('edited-meanwhile')
   })
 
   it('leaves one resource if two organizers merge in opposite directions', async () => {

@@ -304,7 +304,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   },
   editSeriesByRequest: async () => {
     const { id } = await aSeries()
-    const run = (actor: Actor) => editSeriesByRequest(actor, id, { revision: 0, title: 'Tea' })
+    const run = (actor: Actor) => editSeriesByRequest(actor, id, { revision: 0, inviteDays: 3 })
     return { run, act: 'series-edited', subjectId: id, again: 'edited-meanwhile' }
   },
   publishSeriesDrafts: async () => {

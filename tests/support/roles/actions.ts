@@ -267,7 +267,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
   },
   'organize/offers/[id]/actions.ts change': {
     cells: organizersOnly,
-    send: ({ offer }) => ({ id: offer, state: 'closed' }),
+    send: ({ offer }) => ({ id: offer, state: 'done' }),
   },
   'organize/offers/[id]/actions.ts plan': {
     cells: organizersOnly,

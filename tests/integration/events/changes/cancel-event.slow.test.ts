@@ -32,7 +32,7 @@ const steps = async (to: string) => (await invitations(to)).map(({ method, seque
 
 it('sends guests a CANCEL with a higher SEQUENCE, and emails the waitlist', async () => {
   const { event, olga } = await aFullEvent()
-  expect(valued(await cancelEvent(olga, event.id, reason))).toEqual({ mailed: 2, stopped: 0 })
+  expect(valued(await cancelEvent(olga, event.id, reason))).toEqual({ mailed: 2, stopped: [] })
   expect(await queued()).toEqual(['event-cancelled ana@example.org', 'event-cancelled bo@example.org'])
   await deliver()
 
@@ -97,8 +97,8 @@ it('can be undone: guests get a new invitation, seats and waitlist are unchanged
   const { event, olga, ana } = await aFullEvent()
   valued(await cancelEvent(olga, event.id, reason))
   await deliver()
-  expect(valued(await restoreEvent(olga, event.id))).toEqual({ mailed: 2, stopped: 0 })
-  expect(valued(await restoreEvent(olga, event.id))).toEqual({ mailed: 0, stopped: 0 })
+  expect(valued(await restoreEvent(olga, event.id))).toEqual({ mailed: 2, stopped: [] })
+  expect(valued(await restoreEvent(olga, event.id))).toEqual({ mailed: 0, stopped: [] })
   await deliver()
   expect(await steps('ana@example.org')).toEqual([
     ['REQUEST', 3],

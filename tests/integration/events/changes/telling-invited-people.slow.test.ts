@@ -19,7 +19,6 @@ import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
 
-const tell = { emailInvited: true }
 const earlier = { date: '2099-01-02' }
 
 /** A series whose first event was announced to Sue, and to these members. */
@@ -60,7 +59,7 @@ it('lists invited people for a new time, place or format, and for nothing else',
 it('tells them of a new date, and both buttons save a seat', async () => {
   const { first, editOne, sue } = await announced()
   const { mail: invitation } = await lastTo(sue)
-  await editOne(first, earlier, tell)
+  await editOne(first, earlier)
   const { mail, words } = await lastTo(sue)
   expect(words).toMatch(/^Changed.*New time: Friday, January 2.*It was: Thursday, January 8.*Unsub/s)
   expect(valued(await acceptInvitation(tokenIn(invitation, 'invitation'), { name: 'Sue' }))).toEqual({ created: true })
@@ -69,10 +68,10 @@ it('tells them of a new date, and both buttons save a seat', async () => {
 
 it('tells them of a cancellation and of its end, without the way to join', async () => {
   const { olga, first, editOne, sue } = await announced()
-  valued(await cancelEvent(olga, first, 'Snow.', tell))
+  valued(await cancelEvent(olga, first, 'Snow.'))
   expect((await lastTo(sue)).words).toMatch(/^Canceled.*Snow\.(?!.*\/invitation\/)/s)
-  await editOne(first, { mode: 'online', joinUrl: 'https://example.org/hidden', joinDetails: 'Pass: hidden' }, tell)
-  valued(await restoreEvent(olga, first, tell))
+  await editOne(first, { mode: 'online', joinUrl: 'https://example.org/hidden', joinDetails: 'Pass: hidden' })
+  valued(await restoreEvent(olga, first))
   const { words } = await lastTo(sue)
   expect(words).toMatch(/^Back on.*online only.*\/invitation\//s)
   expect(words).not.toContain('hidden')
@@ -85,7 +84,7 @@ it('keeps the note on a change from them, since it may hold a door code', async 
   valued(await rsvpAsMember(ana, first))
   valued(await announceEvent(olga, second))
   await runDueJobs()
-  const choices = { ...tell, note: 'The door code is 4711.' }
+  const choices = { note: 'The door code is 4711.' }
   for (const edit of [
     () => editOne(first, { place: 'Cafe' }, choices),
     () => editAll({ startTime: '17:00' }, choices),
@@ -96,13 +95,15 @@ it('keeps the note on a change from them, since it may hold a door code', async 
   }
 })
 
-it('tells no one unless asked to', async () => {
+it('tells no one if asked not to', async () => {
   const { olga, id, first, editOne, editAll } = await announced()
-  await editOne(first, earlier, { emailGuests: true })
-  await editAll({ place: 'Cafe' })
-  valued(await cancelEvent(olga, first, 'Snow.'))
-  valued(await restoreEvent(olga, first))
-  valued(await endSeries(olga, id, { reason: 'Never mind.' }))
+  const quiet = { emailInvited: false }
+
+  await editOne(first, earlier, quiet)
+  await editAll({ place: 'Cafe' }, quiet)
+  valued(await cancelEvent(olga, first, 'Snow.', quiet))
+  valued(await restoreEvent(olga, first, quiet))
+  valued(await endSeries(olga, id, { reason: 'Never mind.', ...quiet }))
   expect(await outbox()).toMatchObject([{ kind: 'event-announced' }])
 })
 
@@ -110,13 +111,13 @@ it.each(['before the change', 'before the email'])('leaves out people who answer
   const { olga, first, editOne, sue, members } = await announced('Ana', 'Bo', 'Cy', 'Di', 'Ed')
   const [ana, bo, cy, di, ed] = members
   if (!ana || !bo || !cy || !di || !ed) throw new Error('Members are missing.')
-  if (when === 'before the email') await editOne(first, earlier, tell)
+  if (when === 'before the email') await editOne(first, earlier)
   for (const guest of [ana, bo]) valued(await rsvpAsMember(guest, first))
   valued(await cancelRsvpAsMember(bo, first))
   valued(await unsubscribe(tokenIn((await mailbox(cy.email))[0], 'unsubscribe')))
   valued(await blockPerson(olga, di.id))
   valued(await removeSubscriber(olga, (await db().subscription.findUniqueOrThrow({ where: { email: ed.email } })).id))
-  if (when === 'before the change') await editOne(first, earlier, tell)
+  if (when === 'before the change') await editOne(first, earlier)
   expect(await told()).toEqual([sue.email])
 })
 
@@ -125,7 +126,7 @@ it('sends someone with a role only the email about their role', async () => {
   await db().eventRole.createMany({
     data: members.map(({ id }) => ({ eventId: first, personId: id, role: 'speaker' })),
   })
-  await editOne(first, earlier, tell)
+  await editOne(first, earlier)
   expect(await told()).toEqual([sue.email])
   expect(await outbox('role-news')).toHaveLength(1)
 })
@@ -138,12 +139,12 @@ it('sends one email about a change to a series, also to someone who has a seat a
   await runDueJobs()
   const plan = valued(await previewSeriesEdit(olga, id, seriesInput({ startTime: '17:00' })))
   expect(plan).toMatchObject({ emails: 1, confirmation: { invited: { count: 2 } } })
-  await editAll({ startTime: '17:00' }, tell)
+  await editAll({ startTime: '17:00' })
   expect((await lastTo(sue)).words).toMatch(/^Changed: Coffee Chat\n(?:.*\/invitation\/){2}.*Unsubscribe.*you asked/s)
   expect((await lastTo(ana)).words).toMatch(/^Changed: Coffee Chat\n.*\/invitation\/.*\/rsvp\/.*Unsubscribe/s)
   const end = { reason: 'We’re moving away.' }
   expect(valued(await previewSeriesEnd(olga, id, end)).invited?.count).toBe(2)
-  valued(await endSeries(olga, id, { ...end, ...tell }))
+  valued(await endSeries(olga, id, end))
   expect((await lastTo(sue)).words).toMatch(/^Canceled: Coffee Chat\n.*moving away/s)
   expect(await mailbox(sue.email)).toHaveLength(4)
 })
@@ -159,7 +160,7 @@ it('counts a message to subscribers as an invitation', async () => {
     data: { confirmedAt: '2098-01-01T00:00:00Z' },
   })
   expect(codeOf(await unpublishEvent(olga, first))).toBe('people-come')
-  await editOne(first, earlier, tell)
+  await editOne(first, earlier)
   expect(await told()).toEqual([sue.email])
 })
 

@@ -161,6 +161,7 @@ it('takes over earlier announcements and messages in its migration', async () =>
   const { olga, first, second } = await threeEvents()
   await aSubscriber('sue')
   valued(await sendMessage(olga, second, { subscribers: true }))
+  await runDueJobs()
   await db().invitation.deleteMany()
   await db().$executeRaw`UPDATE "Subscription" SET "invitedTo" = ARRAY[${first}::uuid]`
 

@@ -216,7 +216,10 @@ it('is a draft again once its event is canceled, and can still be sent after tha
   const event = await anEvent()
   valued(await rsvpAsMember(ana, event.id))
   const id = await aDueMessage(olga, event, { going: true })
-  expect(valued(await cancelEvent(olga, event.id, 'The room is gone.'))).toEqual({ mailed: 1, stopped: 1 })
+  expect(valued(await cancelEvent(olga, event.id, 'The room is gone.'))).toEqual({
+    mailed: 1,
+    stopped: [{ id, eventId: event.id, subject: 'See you tomorrow' }],
+  })
   await queueMessageMails(id)
   expect(await recipients()).toEqual([])
   const view = valued(await getMessage(olga, { eventId: event.id, id, page: 1 }, readTopicTeaser))
@@ -239,7 +242,7 @@ it('does not reach guests late, after they read that the event is canceled', asy
   const message = aMessage(event, { going: true, subscribers: true, subject: 'See you soon', intent: 'send' })
   valued(await saveOrSendMessage(olga, message))
   await queueMessageMails(message.id)
-  expect(valued(await cancelEvent(olga, event.id, 'The room is gone.'))).toEqual({ mailed: 1, stopped: 0 })
+  expect(valued(await cancelEvent(olga, event.id, 'The room is gone.'))).toEqual({ mailed: 1, stopped: [] })
   await deliver()
   expect((await mailbox(ana.email)).map(({ subject }) => subject)).toEqual(['Canceled: Coffee Chat'])
   // No one told subscribers.
@@ -257,7 +260,10 @@ it('is a draft again once its event is unpublished', async () => {
   await queueMessageMails(sent.id)
   expect(await db().outgoingMail.count({ where: { recipient: 'eve@example.org' } })).toBe(1)
   const id = await aDueMessage(olga, event, { subscribers: true })
-  expect(valued(await unpublishEvent(olga, event.id))).toEqual({ mailed: 0, stopped: 1 })
+  expect(valued(await unpublishEvent(olga, event.id))).toEqual({
+    mailed: 0,
+    stopped: [{ id, eventId: event.id, subject: 'See you tomorrow' }],
+  })
   await queueMessageMails(id)
   await deliver()
   expect(await mailbox('eve@example.org')).toEqual([])
