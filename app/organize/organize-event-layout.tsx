@@ -1,9 +1,11 @@
 import type { ReactNode } from 'react'
 import { CoverTint } from '#components/events/event-cover.tsx'
+import { HeldAfterRestoreNotice } from '#components/events/messages/held-after-restore.tsx'
 import { EventBarLinks, EventHeader, type EventPageKey, EventTabs } from '#components/events/overview/event-header.tsx'
 import type { HelpSubject } from '#components/layout/help-sections.ts'
 import { Page } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
+import { getStillHeldItems } from '#domains/events/messages/queries-held'
 import { getEvent, getEventWithGuestCounts } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
 import { currentActor } from '#lib/http/current-request'
@@ -23,7 +25,11 @@ type Props = {
 export async function OrganizeEventLayout(props: Props): Promise<ReactNode> {
   const { event, activePage, help = activePage, done, children } = props
   const actor = await currentActor()
-  const [view, found] = await Promise.all([getEvent(actor, event.slug), getEventWithGuestCounts(actor, event.id)])
+  const [view, found, held] = await Promise.all([
+    getEvent(actor, event.slug),
+    getEventWithGuestCounts(actor, event.id),
+    getStillHeldItems(actor),
+  ])
   if (!view) return notFoundPage()
 
   const edits = mayEditEvents(actor)
@@ -37,6 +43,7 @@ export async function OrganizeEventLayout(props: Props): Promise<ReactNode> {
         <EventHeader event={view} managed={managed} edits={edits} now={new Date()} />
         {managed ? <EventTabs eventId={event.id} active={activePage} edits={edits} /> : null}
         <SuccessNotice done={done} />
+        <HeldAfterRestoreNotice items={held.filter(({ eventId }) => eventId === event.id)} />
         <div>{children}</div>
       </Page>
     </OrganizeFrame>

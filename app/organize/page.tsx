@@ -3,6 +3,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/_shared/guard'
 import { checkOff } from '#app/actions'
+import { HeldAfterRestoreNotice } from '#components/events/messages/held-after-restore.tsx'
 import { NextEventCard, type NextEventCardProps } from '#components/events/overview/next-event-card.tsx'
 import { PlanNextCard } from '#components/events/overview/plan-next-card.tsx'
 import { RehearsalNotices } from '#components/events/overview/rehearsal-notices.tsx'
@@ -16,6 +17,7 @@ import { Pager } from '#components/ui/form/pager.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { getRehearsedEvents } from '#domains/board/queries-rehearsals'
 import { getQuietSeries } from '#domains/events/breaks/queries'
+import { getStillHeldItems } from '#domains/events/messages/queries-held'
 import { getEventWithGuestCounts, getNextEvent } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
 import { getBackupStatus, getHealthProblems } from '#domains/health/queries'
@@ -44,7 +46,12 @@ export default async function OrganizeHomePage({ searchParams }: PageProps<'/org
   const listQuery = await searchParams
   const wanted = pageNumber.parse(listQuery.page)
 
-  const [card, site, turnout] = await Promise.all([loadCard(actor), currentSite(), getTurnout(actor, wanted)])
+  const [card, site, turnout, held] = await Promise.all([
+    loadCard(actor),
+    currentSite(),
+    getTurnout(actor, wanted),
+    getStillHeldItems(actor),
+  ])
   const create = (
     <ButtonLink href={paths.organizeNewEvent()} variant="secondary" size="small">
       <Icon of={Plus} />
@@ -56,6 +63,7 @@ export default async function OrganizeHomePage({ searchParams }: PageProps<'/org
     <OrganizePage active="home">
       <SuccessNotice done={listQuery.done} />
       <PageHeader title={t('Home')} actions={card.kind === 'first' ? null : create} />
+      <HeldAfterRestoreNotice items={held} />
       <RehearsalNotices events={await getRehearsedEvents()} namesEvents />
       {turnout.page > 1 ? null : (
         <>

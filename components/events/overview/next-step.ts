@@ -1,5 +1,5 @@
 import { countExpectedGuests } from '#components/events/guests/guest-counts.ts'
-import { isInvitationToWrite } from '#components/events/messages/invitation-stage.ts'
+import { invitationStageOf, isInvitationToWrite } from '#components/events/messages/invitation-stage.ts'
 import type { AnnouncementState } from '#domains/events/invitations/queries'
 import type { ManagedEvent } from '#domains/events/pages/queries'
 import type { ToDo } from '#domains/organize/organizer-to-dos'
@@ -27,7 +27,10 @@ export function nextStepOf(event: ManagedEvent, { edits, announcement, now }: Fa
     return { text: t('The board is closed, so no one can add topics.'), button: t('Reopen the board…'), href: board }
   if (!startsSoon && announcement && isInvitationToWrite(announcement))
     return {
-      text: t('Your subscribers haven’t heard yet.'),
+      text:
+        invitationStageOf(announcement) === 'held'
+          ? t('The invitation is on hold. It won’t go out by itself.')
+          : t('Your subscribers haven’t heard yet.'),
       button: t('Write the invitation'),
       href: paths.organizeAnnounce(event.id),
       toDo: 'announce',

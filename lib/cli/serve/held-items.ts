@@ -2,7 +2,7 @@ import type { NamedHeldItem } from '#domains/events/messages/hold-after-restore'
 import { formatCount } from '#lib/cli/command/steps'
 
 function describeHeldItem({ kind, title, waiting }: NamedHeldItem): string {
-  const name = `The ${kind === 'message' ? 'message' : 'invitation to'} ${JSON.stringify(title)}`
+  const name = `The ${kind === 'message' ? 'message' : 'invitation to'} “${title}”`
   if (waiting > 0) return `${name} has ${formatCount(waiting, 'email')} left, under Organize → Settings → Email.`
 
   return `${name} is ${kind === 'message' ? 'a draft again' : 'on hold'}.`

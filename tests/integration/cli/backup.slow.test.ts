@@ -35,7 +35,7 @@ it('lists the access tokens that a restore brings back, what it holds, and says 
   )
   expect(status).toBe(0)
   expect(stdout).toContain('revoke it again in Organize:\n  - Newsletter (olga@example.org)\n')
-  expect(stdout).toContain('- The invitation to "Summer workshop" has 1 email left')
+  expect(stdout).toContain('- The invitation to “Summer workshop” has 1 email left')
   expect(stdout).toContain('personal calendar address')
   expect(stdout).toContain('The restored site is public')
 })

@@ -4,11 +4,13 @@ import { requireMember } from '#app/_shared/guard'
 import { refusedPage } from '#app/organize/error-pages.tsx'
 import { stop, stopWaiting, write } from '#app/organize/message-actions'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { HeldAfterRestoreNotice } from '#components/events/messages/held-after-restore.tsx'
 import { MessageEditor } from '#components/events/messages/message-editor.tsx'
 import { PageHeader } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { getMessage } from '#domains/events/messages/queries'
+import { getStillHeldItems } from '#domains/events/messages/queries-held'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
@@ -30,6 +32,8 @@ export default async function SubscriberMessagePage({
   const { done, at, page } = await searchParams
   const found = await getMessage(actor, { eventId: null, id, page: pageNumber.parse(page) }, readTopicTeaser)
   if (!found.ok) return refusedPage(found.failure)
+
+  const held = await getStillHeldItems(actor)
   return (
     <OrganizePage active="subscribers" className="group/organize">
       <SuccessNotice done={done} />
@@ -41,6 +45,7 @@ export default async function SubscriberMessagePage({
           </ButtonLink>
         }
       />
+      <HeldAfterRestoreNotice items={held.filter((item) => item.id === id)} />
       <MessageEditor
         key={String(at)}
         id={id}

@@ -7,6 +7,7 @@ import { getAnnouncementState } from '#domains/events/invitations/queries'
 import { queueMessageMails, saveOrSendMessage } from '#domains/events/messages/commands'
 import { holdAfterRestore } from '#domains/events/messages/hold-after-restore'
 import { getMessages } from '#domains/events/messages/queries'
+import { getStillHeldItems } from '#domains/events/messages/queries-held'
 import { messageBody } from '#domains/events/messages/schema'
 import { resendFailedMails, sendTestMail } from '#domains/mail/commands'
 import { getDailyLimit, setEmailsPerDay } from '#domains/mail/daily-limit'
@@ -178,6 +179,27 @@ it('puts an automatic invitation on hold only if it is overdue', async () => {
   valued(await announceEvent(olga, overdue.id))
   await runDueJobs()
   expect(await readersOf('Raft night')).toEqual(['ana', 'bo', 'cy'])
+})
+
+it('shows organizers what is held, until it is sent or its event begins', async () => {
+  const told = { startsAt: fromNow(6 * day), inviteDays: 7, inviteNoticeAt: fromNow(-day) }
+  const raft = await anEvent({ title: 'Raft night', ...told })
+  const picnic = await anEvent({ title: 'Picnic', ...told })
+  const id = await send('Spring plans')
+  const shownTo = async (actor: Member) => (await getStillHeldItems(actor)).map(({ title }) => title).sort()
+  expect(await shownTo(olga)).toEqual([])
+
+  await restore()
+  await start()
+  expect(await shownTo(olga)).toEqual(['Picnic', 'Raft night', 'Spring plans'])
+  expect(await shownTo(await aMember('Mia'))).toEqual([])
+
+  valued(await announceEvent(olga, raft.id))
+  await db().event.update({ where: { id: picnic.id }, data: { startsAt: new Date() } })
+  expect(await shownTo(olga)).toEqual(['Spring plans'])
+
+  await send('Spring plans', { id, revision: 2 })
+  expect(await shownTo(olga)).toEqual([])
 })
 
 it('holds the invitations in a backup of 0.11.0, which is restored in local mode', async () => {
