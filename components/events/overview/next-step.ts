@@ -27,10 +27,8 @@ export function nextStepOf(event: ManagedEvent, { edits, announcement, now }: Fa
     return { text: t('The board is closed, so no one can add topics.'), button: t('Reopen the board…'), href: board }
   if (!startsSoon && announcement && isInvitationToWrite(announcement))
     return {
-      text:
-        invitationStageOf(announcement) === 'held'
-          ? t('The invitation is on hold. It won’t go out by itself.')
-          : t('Your subscribers haven’t heard yet.'),
+      // A held invitation may have gone out before a restore.
+      text: invitationStageOf(announcement) === 'held' ? null : t('Your subscribers haven’t heard yet.'),
       button: t('Write the invitation'),
       href: paths.organizeAnnounce(event.id),
       toDo: 'announce',
