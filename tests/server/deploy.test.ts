@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { release, releaseClone } from '#tests/bench/clone'
 import { Debian, smtpPassword } from '#tests/server/debian'
@@ -246,7 +246,9 @@ test(
     const deploy = () => laptop.run('npm run deploy -- root@meet.example.org')
     const installed = () => server.must('sudo quorum --version')
     const events = () => https(server, 'visitor', '/api/events')
-    const [oldBuild] = await buildsOn(server)
+    const oldBuild = basename(
+      JSON.parse(server.read('/srv/quorum/node_modules/quorum/.next/package/packed.json')).build,
+    )
 
     // The new version refuses a setting before it migrates, so the old one comes back.
     const settings = server.read('/etc/quorum.env')
