@@ -192,7 +192,7 @@ async function aServerWith(commit: string): Promise<{ server: Debian; laptop: La
   const setUp = await server.must(
     `echo you:secret | chpasswd && npm install --prefix . ./*.tgz && sudo npx quorum setup ${flags}`,
   )
-  await https(server, 'olga', '/api/sign-in/link', { token: tokenAfter('sign-in/link', setUp), name: 'Olga' })
+  await https(server, 'olga', '/api/sign-in/link', { token: tokenAfter('sign-in/link', setUp) })
 
   return { server, laptop }
 }
@@ -249,6 +249,14 @@ test(
     const oldBuild = basename(
       JSON.parse(server.read('/srv/quorum/node_modules/quorum/.next/package/packed.json')).build,
     )
+    await https(server, 'olga', '/api/organize/events', {
+      title: 'Planned before the upgrade',
+      date: `${new Date().getFullYear() + 1}-02-11`,
+      startTime: '18:00',
+      endTime: '19:00',
+      timeZone: 'America/Los_Angeles',
+      mode: 'online',
+    })
 
     // The new version refuses a setting before it migrates, so the old one comes back.
     const settings = server.read('/etc/quorum.env')
@@ -300,7 +308,7 @@ test(
     expect(await deploy()).toMatchObject(success(/replaces version 0.14.0 .*skips a release.* is running/s))
     const link = await server.must('sudo quorum organizer olga@example.org')
     await https(server, 'olga', '/api/sign-in/link', { token: tokenAfter('sign-in/link', link) })
-    expect(await https(server, 'olga', '/api/own-data')).toContain('"Olga"')
+    expect(await https(server, 'olga', '/organize/events')).toContain('Planned before the upgrade')
   },
   40 * 60_000,
 )
