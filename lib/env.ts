@@ -23,6 +23,8 @@ export type Env = {
   mode: 'local' | 'production'
   /** The site's origin, without a trailing slash. */
   siteUrl: string
+  /** The domains that the site had before, whose links still lead to it. */
+  earlierDomains: string[]
   host: string
   port: number
   databaseUrl: string
@@ -87,6 +89,7 @@ export function readEnv(
     env: {
       mode: siteModeOf(source),
       siteUrl: siteUrl ? new URL(siteUrl).origin : localUrl(host, port),
+      earlierDomains: earlierDomainsIn(source),
       host,
       port,
       databaseUrl,
@@ -115,6 +118,12 @@ export function readEnv(
       signInProviders: signInProvidersOf(source),
     },
   }
+}
+
+export function earlierDomainsIn({ EARLIER_DOMAINS = '' }: Record<string, string | undefined>): string[] {
+  return EARLIER_DOMAINS.toLowerCase()
+    .split(/[\s,]+/)
+    .filter(Boolean)
 }
 
 export function bucketSettingsOf(source: Record<string, string | undefined>): BucketSettings | null {

@@ -11,7 +11,7 @@ import { readEnvOrThrow } from '#lib/cli/serve/site'
 import { type Answers, domainOf } from '#lib/cli/setup/answers'
 import { securityUpdatesStep } from '#lib/cli/setup/apt'
 import { askForBucket, isSameBucket } from '#lib/cli/setup/bucket-questions'
-import { caddyStep, earlierDomainsIn, findEarlierDomains, hasOtherProxy } from '#lib/cli/setup/caddy'
+import { caddyStep, findEarlierDomains, hasOtherProxy } from '#lib/cli/setup/caddy'
 import { isRecovery, readStartingSettings } from '#lib/cli/setup/files'
 import {
   type Ask,
@@ -48,6 +48,7 @@ import {
 import { copyTargetsOf } from '#lib/db/backup/copy-state'
 import { isPortFree } from '#lib/db/embedded/port'
 import type { Env } from '#lib/env'
+import { earlierDomainsIn } from '#lib/env'
 import { quoted } from './bootstrap/command-line.mjs'
 import { readEnvironmentText } from './bootstrap/env-file.mjs'
 import { siteVariableNames } from './bootstrap/settings.mjs'

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { root } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
 import { isPortFree } from '#lib/db/embedded/port'
+import { earlierDomainsIn } from '#lib/env'
 import { proxyTextOf, readIfExists, redirectTextOf, replaceFile, setupMarker } from './files.ts'
 import { parseDomain, type Settings } from './questions.ts'
 import { runOrThrow, type SetupStep, succeeds } from './system.ts'
@@ -34,12 +35,6 @@ function readServedDomains(): string[] {
   const text = readIfExists(siteFile)
 
   return (text.startsWith(setupMarker) && text.match(/^[\w.-]+(?= \{$)/gm)) || []
-}
-
-export function earlierDomainsIn({ EARLIER_DOMAINS = '' }: Settings): string[] {
-  return EARLIER_DOMAINS.toLowerCase()
-    .split(/[\s,]+/)
-    .filter(Boolean)
 }
 
 /** All domains that the site had before `domain`. If someone has edited SITE_URL, only Caddy still knows the last one. */

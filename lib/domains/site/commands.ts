@@ -1,8 +1,9 @@
 import { checkPicture } from '#domains/site/pictures/rules'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
+import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
 import { isSiteClosed, waitForAllServers } from '#lib/auth/site-access'
-import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { loadSiteLanguage } from '#lib/db/site-language'
 import { siteLanguage } from '#lib/language'
 import { renderMarkdown } from '#lib/markdown/render'
@@ -36,8 +37,9 @@ function renderTexts(input: Pick<SiteSettings, SiteTextKey>): Result<SiteTexts> 
 export type LogoChange = { bytes: Uint8Array<ArrayBuffer> | null; seen: number }
 
 /** Saves the settings, unless they were changed since `revision`. */
-export async function saveSiteSettings(actor: Actor, input: SiteSettings, logo?: LogoChange): Promise<Result<null>> {
+export async function saveSiteSettings(actor: Actor, typed: SiteSettings, logo?: LogoChange): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can change site settings.'))
+  const input = await withoutPersonalLinks(db(), typed)
   const { revision, about, format, problems, credits, call, conduct, privacy, imprint, ...withoutTexts } = input
   const { access, memberDomains, ...given } = withoutTexts
   const { contactEmail = null, accent: color, extensions = [], noThumbLimit, language = siteLanguage(), ...row } = given

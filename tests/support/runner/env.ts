@@ -5,6 +5,7 @@ export function useEnv(change: Partial<Env> = {}): Env {
   const env: Env = {
     mode: 'local',
     siteUrl: 'http://127.0.0.1:3000',
+    earlierDomains: [],
     host: '127.0.0.1',
     port: 3000,
     databaseUrl: '',

@@ -21,7 +21,8 @@ import { createMissingSeriesEvents } from '#domains/events/series/commands-creat
 import * as store from '#domains/events/store'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { runTransactionOrRollBack, transaction } from '#lib/db/client'
+import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { db, runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -32,11 +33,12 @@ type Outcome = { mailed: number; stopped: StoppedMessage[] }
 /** Creates a draft. `copyOf` is the id of an event to copy the cover picture and privacy settings from. */
 export async function createEvent(
   actor: Actor,
-  input: EventInput | AnyEventInput,
+  typed: EventInput | AnyEventInput,
   copyOf?: string,
   extras?: CoverAndVenue,
 ): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
+  const input = await withoutPersonalLinks(db(), typed)
   const row = eventRowFromInput(input)
   if (!row.ok) return row
   const refusal = checkDaylightSavingTimes(input) ?? checkHasTimeAndPlace(row.value, new Date())
@@ -97,11 +99,12 @@ export function restoreEvent(actor: Actor, id: string, choices?: Choices): Promi
 async function changeEvent(
   actor: Actor,
   id: string,
-  request: ChangeRequest,
-  choices?: Choices,
+  typed: ChangeRequest,
+  typedChoices?: Choices,
   extras?: CoverAndVenue,
 ): Promise<Result<Outcome>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
+  const { request, choices } = await withoutPersonalLinks(db(), { request: typed, choices: typedChoices })
   return runTransactionOrRollBack(async (tx) => {
     const changes = await lockAndComputeEventChanges(tx, id, request)
     if (!changes.ok) return changes

@@ -6,6 +6,7 @@ import { enqueueListMails, enqueueMail, enqueueMails, mailBatchSize } from '#dom
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
+import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
@@ -22,9 +23,10 @@ import * as store from './store.ts'
 export async function announceEvent(
   actor: Actor,
   id: string,
-  input: AnnouncementAction = { action: 'send' },
+  typed: AnnouncementAction = { action: 'send' },
 ): Promise<Result<null>> {
   if (!isOrganizer(actor)) return eventEditRefusal()
+  const input = await withoutPersonalLinks(db(), typed)
 
   const note = renderMarkdown(input.note ?? '')
   if (!note.ok) return wrongField('note', note.failure.message)

@@ -7,7 +7,8 @@ import { enqueueMail, mailBatchSize } from '#domains/mail/outbox'
 import { getSite } from '#domains/site/queries'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { readDatabaseTime, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
+import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { db, readDatabaseTime, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
@@ -50,9 +51,10 @@ function isRepeatedSendRequest(
  */
 export async function saveOrSendPreviewedMessage(
   actor: Actor,
-  input: MessageInput,
+  typed: MessageInput,
 ): Promise<Result<{ needsPreview: boolean }>> {
   if (!isOrganizer(actor)) return eventEditRefusal()
+  const input = await withoutPersonalLinks(db(), typed)
   const [saved, text] = [await store.findMessage(input.id), renderMarkdown(input.markdown)]
   const isPreviewed =
     text.ok &&
@@ -65,8 +67,9 @@ export async function saveOrSendPreviewedMessage(
 }
 
 /** Saves a message. Depending on `intent`, also sends it, or a test to the organizer. Sending twice sends once. */
-export async function saveOrSendMessage(actor: Actor, input: MessageInput): Promise<Result<null>> {
+export async function saveOrSendMessage(actor: Actor, typed: MessageInput): Promise<Result<null>> {
   if (!isOrganizer(actor)) return eventEditRefusal()
+  const input = await withoutPersonalLinks(db(), typed)
 
   const { id, eventId, subject, intent } = input
   const text = renderMarkdown(input.markdown)

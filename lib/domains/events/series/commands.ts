@@ -15,7 +15,8 @@ import { setSeriesOwnerIfNone } from '#domains/events/roles/store-organizers'
 import { noSuchSeries } from '#domains/events/rules'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { readDatabaseTime, runTransactionOrRollBack, transaction } from '#lib/db/client'
+import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { db, readDatabaseTime, runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -34,11 +35,12 @@ import { lockBoardsOfLaterDates } from './store-privacy.ts'
 /** Creates a series and its first events. `copyOf` is the id of an event to copy the cover and privacy from. */
 export async function createSeries(
   actor: Actor,
-  input: SeriesInput,
+  typed: SeriesInput,
   copyOf?: string,
   extras?: CoverAndVenue,
 ): Promise<Result<{ id: string }>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
+  const input = await withoutPersonalLinks(db(), typed)
   const row = toSeriesRow(input)
   if (!row.ok) return row
   return runTransactionOrRollBack(async (tx) => {
@@ -58,18 +60,19 @@ export async function createSeries(
 }
 
 /**
- * Changes the fields in `input`, unless the series was edited since `revision`. Upcoming events change too, except for settings
+ * Changes the fields in `typed`, unless the series was edited since `revision`. Upcoming events change too, except for settings
  * that were edited on a single event. Each guest gets one email. RSVPs and topics stay. Returns the messages that this stopped.
  */
 export async function editSeries(
   actor: Actor,
   id: string,
   revision: number,
-  input: SeriesEdit,
-  choices?: Choices,
+  typed: SeriesEdit,
+  typedChoices?: Choices,
   extras?: CoverAndVenue,
 ): Promise<Result<StoppedMessage[]>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
+  const { input, choices } = await withoutPersonalLinks(db(), { input: typed, choices: typedChoices })
   return runTransactionOrRollBack<StoppedMessage[]>(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()

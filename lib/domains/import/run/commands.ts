@@ -17,6 +17,7 @@ import type { ImportOptions } from '#domains/import/schema'
 import { beginImport } from '#domains/import/store'
 import { formatFileAndLine, type OnProgress, type Report } from '#domains/import/view'
 import { runAbortablePreview } from '#domains/import/yield-to-event-loop'
+import { mendPersonalLinks } from '#domains/notes/mend-personal-links'
 import { readSite } from '#domains/site/store'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -77,6 +78,8 @@ export async function importOpenedFiles(
     if (!options.dryRun) await beginImport(tx)
     const compared = await applyPlan(tx)
     if (!compared.ok) return compared
+    if (!options.dryRun && !plan.people) await mendPersonalLinks(tx)
+
     const report = reportOf(plan, compared.value)
     if (!options.dryRun && report.counts.new > 0)
       await recordAuditEntry(tx, actor, auditEntryOf(plan, options, report.counts.new))

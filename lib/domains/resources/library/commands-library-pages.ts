@@ -1,7 +1,8 @@
 import { saveVersion } from '#domains/site/store-text-versions'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'
 import type { Rendered } from '#lib/markdown/render'
@@ -41,10 +42,11 @@ const statusAfter: Record<EntryIntent, EntryStatus | null> = {
 /** Adds a library page, as a draft or published. Until it is first published, its slug changes with its title. */
 export async function createEntry(
   actor: Actor,
-  input: EntryInput,
+  typed: EntryInput,
   intent: EntryIntent,
 ): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
+  const input = await withoutPersonalLinks(db(), typed)
   const text = renderLibraryPageMarkdown(input.markdown, intent)
   if (!text.ok) return text
   return transaction(async (tx) => {
@@ -129,17 +131,18 @@ async function slugAndTitlesAfterRename(
 }
 
 /**
- * Saves a library page, and publishes or unpublishes it. The date of the first publication is kept. Without `input`, it
+ * Saves a library page, and publishes or unpublishes it. The date of the first publication is kept. Without `typed`, it
  * only unpublishes the page, so that unpublishing works even when the form’s text can't be saved.
  */
 export async function saveEntry(
   actor: Actor,
   which: { id: string; revision: number },
-  input: EntryInput | null,
+  typed: EntryInput | null,
   intent: EntryIntent,
 ): Promise<Result<{ slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   if (!isId(which.id)) return noSuchEntry()
+  const input = await withoutPersonalLinks(db(), typed)
   if (!input) return unpublishEntry(actor, which.id)
   const text = renderLibraryPageMarkdown(input.markdown, intent)
   if (!text.ok) return text
