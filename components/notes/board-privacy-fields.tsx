@@ -3,6 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import {
   chathamHouseCheckbox,
+  namesLeaveNotesText,
   notesHiddenCheckbox,
   notesHiddenHintOf,
 } from '#components/site/board-settings-checkboxes.ts'
@@ -41,7 +42,7 @@ export function BoardPrivacyFields(props: Props): ReactNode {
         scope={scope}
         {...chathamHouseCheckbox()}
         defaultChecked={applies}
-        hint={t('The board shows no names beside what was said. We warn you if we find a name in these notes.')}
+        hint={`${t('The board shows no names beside what was said.')} ${namesLeaveNotesText()}`}
       />
     </>
   )

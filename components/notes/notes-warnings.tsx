@@ -10,11 +10,12 @@ import { t } from '#lib/translation/t'
 
 // What readers perhaps shouldn't see. The review checks the saved notes, and the editor what is typed.
 
-export function HiddenQuotesWarning({ quotes }: { quotes: readonly string[] }): ReactNode {
+export function QuoteList({ label, quotes }: { label?: string; quotes: readonly string[] }): ReactNode {
   if (quotes.length === 0) return null
 
   return (
-    <Notice tone="warning" title={t('These notes quote something that was hidden, changed or taken back. Remove it:')}>
+    <div>
+      {label}
       <ul className="list-disc pl-5">
         {quotes.map((quote) => (
           <li key={quote} dir="auto" className="wrap-anywhere">
@@ -22,6 +23,16 @@ export function HiddenQuotesWarning({ quotes }: { quotes: readonly string[] }): 
           </li>
         ))}
       </ul>
+    </div>
+  )
+}
+
+export function HiddenQuotesWarning({ quotes }: { quotes: readonly string[] }): ReactNode {
+  if (quotes.length === 0) return null
+
+  return (
+    <Notice tone="warning" title={t('These notes mention something that was hidden, changed or taken back:')}>
+      <QuoteList quotes={quotes} />
     </Notice>
   )
 }
@@ -34,15 +45,12 @@ type Props = {
 }
 
 export function NamesAndDetailsWarnings({ values, record }: Props): ReactNode {
-  const { markdown, photos, recordingUrl, slidesUrl } = values
+  const { markdown, photos, slidesUrl } = values
 
   return (
     <>
       {record ? <NamesWarning text={`${markdown}\n${photos}`} record={record} /> : null}
-      <PrivateDetailsWarning
-        text={[markdown, photos, recordingUrl, slidesUrl].join('\n')}
-        callUrls={record?.callUrls ?? []}
-      />
+      <PrivateDetailsWarning text={[markdown, photos, slidesUrl].join('\n')} callUrls={record?.callUrls ?? []} />
     </>
   )
 }
@@ -71,10 +79,9 @@ function NamesWarning({ text, record }: { text: string; record: BoardPrivacyInfo
 const maxListed = 5
 
 function PrivateDetailsWarning({ text, callUrls }: { text: string; callUrls: readonly string[] }): ReactNode {
-  const { callLinks, personalLinks, emails } = findPrivateDetails(text, callUrls)
+  const { callLinks, emails } = findPrivateDetails(text, callUrls)
   const groups = [
     { label: t('Readers could join your call:'), found: callLinks },
-    { label: t('Readers could use a guest’s personal link:'), found: personalLinks },
     { label: t('Readers would see these email addresses:'), found: emails },
   ].filter(({ found }) => found.length > 0)
   if (groups.length === 0) return null

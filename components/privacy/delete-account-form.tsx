@@ -20,7 +20,7 @@ export function DeleteAccountForm({ action }: { action: FormAction }): ReactNode
         name="words"
         label={t('Delete the text of my topics and notes, too')}
         hint={t(
-          'On boards, this replaces the titles of your topics and deletes your notes. Anonymous topics stay, since removing them would show whose they were. Published notes, drafts that someone has edited, and reports under the code of conduct stay, too.',
+          'On boards, this replaces the titles of your topics and deletes your notes. Anonymous topics stay, since removing them would show whose they were. Your words also stay in meeting notes that were edited or published, and in reports under the code of conduct.',
         )}
         defaultChecked={typed.words === 'on'}
       />

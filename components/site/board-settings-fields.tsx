@@ -4,7 +4,12 @@ import { useIsMembersOnly } from '#components/ui/site-access.tsx'
 import type { Admission } from '#domains/site/view'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
-import { boardCheckboxes, notesHiddenHintOf } from './board-settings-checkboxes.ts'
+import {
+  boardCheckboxes,
+  chathamHouseCheckbox,
+  namesLeaveNotesText,
+  notesHiddenHintOf,
+} from './board-settings-checkboxes.ts'
 
 type FieldOf = (name: string) => Pick<FieldProps, 'scope' | 'name' | 'errors'> & { defaultValue?: string | undefined }
 
@@ -24,10 +29,11 @@ export function useAdmissionOptions(): [string, string][] {
   return Object.entries({ ...admissionLabels(), ...forMembers })
 }
 
-type Props = { field: FieldOf; values: Readonly<Record<string, string>> }
+/** `isOneBoard` is false for the site's defaults, which change no event that has notes. */
+type Props = { field: FieldOf; values: Readonly<Record<string, string>>; isOneBoard?: boolean }
 
 /** Fields for a board's settings. Most moderators need only the first three. `values` are strings, as in form data. */
-export function BoardSettingsFields({ field, values }: Props): ReactNode {
+export function BoardSettingsFields({ field, values, isOneBoard = false }: Props): ReactNode {
   const admissionOptions = useAdmissionOptions()
   const notesHiddenHint = notesHiddenHintOf(useIsMembersOnly())
 
@@ -77,6 +83,8 @@ export function BoardSettingsFields({ field, values }: Props): ReactNode {
               {...box(name)}
               {...words}
               {...(name === 'notesHidden' && { hint: notesHiddenHint })}
+              {...(name === 'chathamHouse' &&
+                isOneBoard && { hint: `${chathamHouseCheckbox().hint} ${namesLeaveNotesText()}` })}
             />
           ))}
         </div>

@@ -21,9 +21,14 @@ export function normalizeForMatching(text: string): string {
   ].join(' ')
 }
 
+export const withoutListOrHeadingMarker = (line: string): string =>
+  line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, '')
+
 /** Normalizes a Markdown line and strips its heading or list marker. */
-export const withoutMarker = (line: string) =>
-  normalizeForMatching(line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, ''))
+export const withoutMarker = (line: string) => normalizeForMatching(withoutListOrHeadingMarker(line))
+
+/** Two texts are the same item if this is equal. An editor may have added or removed a full stop. */
+export const wholeItemKeyOf = (text: string): string => normalizeForMatching(text).replace(/(?: [.!?…。]){1,9} $/, ' ')
 
 const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
 

@@ -15,10 +15,10 @@ import { organizerName } from '#tests/season/users'
 import { wordsIn } from '#tests/season/words'
 import { valued } from '#tests/support/community/factories'
 
-// The steps of plan-rehearsal.ts. They depend on its order, so no random season draws them.
+// The steps of plan-rehearsal.ts and plan-private-text.ts. They depend on their order, so no random season draws them.
 
 /** A step of one user at the season's first event, which the site must accept. */
-const stepOf = (name: string, words: string, act: (scene: UserScene) => Promise<Result<unknown>>) =>
+export const stepOf = (name: string, words: string, act: (scene: UserScene) => Promise<Result<unknown>>) =>
   step(`${name} ${words}`, {}, async ({ world }) => {
     const user = world.users.find((one) => one.name === name)
     const [event] = world.events
@@ -87,13 +87,13 @@ export const expectAllTaken = stepOf(organizerName, 'has taken the whole board i
   return ok(null)
 })
 
-/** The editor offers the new words of a rewritten line, and warns of the old ones. */
+/** Published notes have lost the old words of a rewritten line, and their editor offers the new ones. */
 export const expectRewritten = (old: string, text: string) =>
   stepOf(organizerName, `is offered “${text}” for “${old}”`, async ({ world, event }) => {
-    const { notes, missing, hiddenWords } = valued(await getNotesForEditor(world.organizer, event.id))
+    const { notes, missing } = valued(await getNotesForEditor(world.organizer, event.id))
 
     deepStrictEqual(newOffersOf(notes?.markdown ?? '', missing).map(textOfMissingItem), [text])
-    deepStrictEqual(hiddenWords, [old])
+    deepStrictEqual(notes?.markdown.includes(old), false)
     return ok(null)
   })
 

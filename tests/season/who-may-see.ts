@@ -61,7 +61,7 @@ const table: Record<string, Row> = {
     kinds: boardTexts,
     allows: ({ word, is }) => is.moderator && !word.held,
   },
-  'Anyone sees published notes, which stay as they were written': {
+  'Anyone sees published notes': {
     kinds: ['name', 'notes', ...boardTexts],
     lasts: true,
     allows: ({ word, meeting }) => meeting.published.has(word.text),
@@ -72,7 +72,7 @@ const table: Record<string, Row> = {
     allows: ({ word, meeting, source }) =>
       meeting.shared.has(word.text) && ['the email event-thanks', 'the email notes-to-subscriber'].includes(source),
   },
-  'Editors see the notes that someone has saved, which stay as they were written': {
+  'Editors see the notes that someone has saved': {
     kinds: ['name', 'notes', ...boardTexts],
     lasts: true,
     allows: ({ word, is, meeting }) => is.editor && meeting.saved.has(word.text),

@@ -6,7 +6,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { HideItem } from '#components/board/parts/hide-item.tsx'
 import { CommandItem, DialogItem } from '#components/board/parts/menu-items.tsx'
-import { staysInNotesText } from '#components/board/topics/note-sheet.tsx'
+import { leavesNotesText } from '#components/board/topics/note-sheet.tsx'
 import { NoteText } from '#components/board/topics/topic-note-list.tsx'
 import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
@@ -38,7 +38,7 @@ export function TakeawaySheet({ lineId }: { lineId: Id }): ReactNode {
         ) : (
           <HideItem what="line" target={takeaway} title={takeaway.text} />
         )}
-        {mayChange && hasNotes ? <p className="menu-hint">{staysInNotesText()}</p> : null}
+        {mayChange && hasNotes ? <p className="menu-hint">{leavesNotesText()}</p> : null}
       </div>
     </>
   )

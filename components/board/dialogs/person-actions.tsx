@@ -34,7 +34,11 @@ export function PersonActions({ person }: Props): ReactNode {
   )
 }
 
-function HideNameButton({ person: { id, name, hidden } }: Props): ReactNode {
+function HideNameButton({ person }: Props): ReactNode {
+  const { id, name, hidden } = person
+  const ownsAction = useBoard(({ view }) => view.lines.some(({ ownerId }) => ownerId === id))
+  if (ownsAction && !hidden) return <HideOwnerNameButton person={person} />
+
   return (
     <CommandButton
       size="small"
@@ -46,6 +50,24 @@ function HideNameButton({ person: { id, name, hidden } }: Props): ReactNode {
     >
       {hidden ? t('Restore name') : t('Hide name')}
     </CommandButton>
+  )
+}
+
+/** Asks first, since Restore name doesn't undo all of it. */
+function HideOwnerNameButton({ person: { id, name } }: Props): ReactNode {
+  const openDialog = useDialog()
+  const ask = () =>
+    openDialog({
+      kind: 'confirm',
+      title: t('Hide the name {name}?', { name: bidiIsolate(name) }),
+      text: t('The notes lose this name beside its actions, and won’t get it back if you show it again.'),
+      choices: [{ yes: t('Hide name'), command: { type: 'hide', what: 'person', targetId: id } }],
+    })
+
+  return (
+    <Button size="small" variant="secondary" aria-label={t('Hide name: {name}', { name })} onClick={ask}>
+      {t('Hide name')}
+    </Button>
   )
 }
 

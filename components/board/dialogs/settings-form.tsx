@@ -63,7 +63,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
     <form className="grid gap-5" noValidate onSubmit={(event) => void save(event)}>
       <p className="text-muted">{t('Changes apply to this board right away, for everyone.')}</p>
       {errors.form ? <p className="refusal">{errors.form.join(' ')}</p> : null}
-      <BoardSettingsFields field={field} values={values} />
+      <BoardSettingsFields field={field} values={values} isOneBoard />
       <div className="dialog-foot">
         <Button type="submit" aria-busy={busy}>
           {t('Save')}

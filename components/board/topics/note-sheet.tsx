@@ -63,11 +63,10 @@ export function EditNoteForm({ lineId, close }: { lineId: Id; close: () => void 
 function RemoveNoteItem({ line, mine }: { line: LineView; mine: boolean }): ReactNode {
   const author = useBoard(({ index }) => (mine ? '' : (index.people.get(line.authorId ?? '')?.name ?? '')))
   const { hasNotes } = useBoardEvent()
-  const isClosed = useBoard(({ view }) => view.stage === 'closed')
   const question: DialogRequest = {
     kind: 'confirm',
     title: t('Remove this note?'),
-    text: hasNotes ? staysInNotesText() : removalText(bidiIsolate(line.text), author, isClosed),
+    text: hasNotes ? leavesNotesText() : removalText(bidiIsolate(line.text), author),
     choices: [{ yes: t('Remove note'), command: { type: 'remove-line', lineId: line.id } }],
   }
   return (
@@ -77,16 +76,11 @@ function RemoveNoteItem({ line, mine }: { line: LineView; mine: boolean }): Reac
   )
 }
 
-export function staysInNotesText(): string {
-  return t(
-    'The notes are already published. If they quote this, it stays there until you ask an organizer to remove it.',
-  )
+export function leavesNotesText(): string {
+  return t('This also leaves the published notes, unless an organizer has reworded it there.')
 }
 
-function removalText(note: string, author: string, isClosed: boolean): string {
-  if (isClosed)
-    return t('“{note}” comes off the board. If saved notes quote it, we ask their editor to remove it.', { note })
-
+function removalText(note: string, author: string): string {
   return author
     ? t('“{note}” by {name} comes off the board and won’t be in the event’s notes.', {
         note,

@@ -19,8 +19,8 @@ import { PlannedEmails, SubscribersCheckbox } from './planned-emails.tsx'
 
 const scope = 'readers'
 
-/** What the page showed. The action refuses if the notes have another revision by then, or more quotes to remove. */
-export type ReviewedNotes = Record<'eventId' | 'revision' | 'warnedQuotes', string>
+/** What the page showed. The action refuses if the notes have another revision by then. */
+export type ReviewedNotes = Record<'eventId' | 'revision', string>
 
 type Props = {
   reviewed: ReviewedNotes

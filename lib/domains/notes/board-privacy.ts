@@ -14,7 +14,7 @@ export type BoardPrivacyInfo = Privacy & {
   hasNotes: boolean
   eventIsDraft: boolean
   names: string[]
-  /** The links to calls to warn of. Only for organizers, because moderators may not see them all. */
+  /** The links to other events' calls, to warn of. Only for organizers, because moderators may not see them all. */
   callUrls: string[]
 }
 
@@ -29,7 +29,7 @@ export async function getBoardPrivacyInfo(actor: Actor, eventId: string): Promis
     hasNotes: line !== null,
     eventIsDraft: !isPublicEvent(meeting.event),
     names: [...new Set(names)].sort(),
-    callUrls: mayPublishNotes(actor) ? await listCallUrls(db()) : [],
+    callUrls: mayPublishNotes(actor) ? (await listCallUrls(db())).filter((url) => url !== meeting.joinUrl) : [],
   }
 }
 

@@ -7,6 +7,7 @@ import { listCovers } from '#domains/events/pictures/store'
 import { noSuchEvent } from '#domains/events/rules'
 import { isPublicEvent } from '#domains/events/rules-status'
 import { checkMayStartNotes, waitsForBoard } from '#domains/notes/text/rules-start-and-publish'
+import { filterTextsContainedIn, textOfPhrase } from '#domains/notes/text/rules-text-matching'
 import { listTopicHeadings } from '#domains/notes/topics/store-read'
 import { withHeadingAnchors } from '#domains/notes/topics/view'
 import { getBacklinks, resolveLinks } from '#domains/resources/mentions/queries'
@@ -25,7 +26,9 @@ import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-edit-permission.ts'
 import { notesUrlOf, opensSharedNotes } from './queries-shared-link.ts'
 import { socialMediaRecapOf } from './rules-social-media-recap.ts'
+import { separateUnpublishable } from './rules-unpublishable.ts'
 import * as store from './store.ts'
+import { readGoneTexts } from './store-gone-texts.ts'
 import { readBoardOffers } from './store-taken-items.ts'
 import { filterPhrasesQuotedInNotes, type NotesForEditor, type NotesView, readersKeyOf, topicTitlesOf } from './view.ts'
 
@@ -81,10 +84,19 @@ async function buildRecapPost({ event, notes }: store.EventWithNotes, came: numb
   return socialMediaRecapOf(event, summary, offer)
 }
 
-async function listQuotesToRemove(eventId: string, tree: Root): Promise<string[]> {
-  const hidden = await store.readModeratorHiddenTexts(db(), eventId)
-  const takenBack = await store.readTakenBackTexts(db(), eventId)
-  return [...new Set(filterPhrasesQuotedInNotes(tree, [...hidden, ...takenBack]))]
+type PrivateText = Pick<NotesForEditor, 'hiddenWords' | 'unpublishable' | 'partlyQuoted'>
+
+async function findPrivateText({ event, joinUrl, notes }: store.EventWithNotes): Promise<PrivateText> {
+  if (!notes) return { hiddenWords: [], unpublishable: { items: [], joinLinks: [] }, partlyQuoted: [] }
+
+  const hidden = await store.readModeratorHiddenTexts(db(), event.id)
+  const phrases = [...hidden, ...(await store.readTakenBackTexts(db(), event.id))]
+  const hiddenWords = [...new Set(filterPhrasesQuotedInNotes(notes.tree, phrases))]
+
+  const stateOf = (await readGoneTexts(db(), event.id))?.stateOf
+  const { rest, found } = separateUnpublishable(notes, { joinUrl, stateOf })
+  const inRest = filterTextsContainedIn(rest.markdown, phrases).map(textOfPhrase)
+  return { hiddenWords, unpublishable: found, partlyQuoted: hiddenWords.filter((words) => inRest.includes(words)) }
 }
 
 /** An event with its notes for editing; `notes` is null if they were not started. */
@@ -96,7 +108,6 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
   if (!allowed.ok) return allowed
   const { event, board, notes } = meeting
   const start = checkMayStartNotes({ startsAt: new Date(event.startsAt), status: event.status, board }, new Date())
-  const hiddenWords = notes ? await listQuotesToRemove(event.id, notes.tree) : []
   const onBoard = board === 'closed' && notes && !notes.fromBoard ? await store.readBoardNotes(db(), event.id) : null
   const came = await countAttendance(db(), event.id)
   return ok({
@@ -116,7 +127,7 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
     },
     sharedUrl: notes?.visibility === 'shared' && mayPublishNotes(actor) ? notesUrlOf(event, notes) : null,
     mayPublish: mayPublishNotes(actor),
-    hiddenWords,
+    ...(await findPrivateText(meeting)),
     missing: notes && onBoard ? await readBoardOffers(db(), event.id, notes.markdown, onBoard) : [],
     notYet: start.ok ? null : start.failure.message,
     waitsForBoard: waitsForBoard(start),

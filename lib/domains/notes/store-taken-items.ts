@@ -12,9 +12,13 @@ export async function readBoardOffers(
   markdown: string,
   board: BoardNotes,
 ): Promise<BoardOffer[]> {
+  return boardOffersOf(markdown, await withEarlierTexts(tx, eventId, board), await readTakenIds(tx, eventId))
+}
+
+export async function readTakenIds(tx: Tx, eventId: string): Promise<Set<string>> {
   const [notes] = await tx.$queryRaw<{ ids: string[] }[]>`
     SELECT notes_taken_ids(n)::text[] AS "ids" FROM "Notes" n WHERE "eventId" = ${eventId}::uuid`
-  return boardOffersOf(markdown, await withEarlierTexts(tx, eventId, board), new Set(notes?.ids))
+  return new Set(notes?.ids)
 }
 
 async function withEarlierTexts(tx: Tx, eventId: string, { topics, closing }: BoardNotes): Promise<BoardNotes> {
@@ -39,6 +43,12 @@ export async function markItemsTaken(tx: Tx, eventId: string, ids: readonly stri
     UPDATE "Notes" n SET "takenIds" = ARRAY(
       SELECT unnest(notes_taken_ids(n))
       UNION (SELECT unnest(${ids}::uuid[]) INTERSECT SELECT unnest(board_item_ids(n."eventId"))))
+     WHERE "eventId" = ${eventId}::uuid`
+}
+
+export async function markItemsNew(tx: Tx, eventId: string, ids: readonly string[]): Promise<void> {
+  await tx.$executeRaw`
+    UPDATE "Notes" n SET "takenIds" = ARRAY(SELECT unnest(notes_taken_ids(n)) EXCEPT SELECT unnest(${ids}::uuid[]))
      WHERE "eventId" = ${eventId}::uuid`
 }
 

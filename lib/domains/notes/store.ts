@@ -31,15 +31,18 @@ const eventColumns = {
   startTime: true,
   place: true,
   links: true,
+  joinUrl: true,
   moderators: { select: { personId: true } },
   board: { select: { stage: true, _count: { select: { topics: true } } } },
-  notes: true,
+  notes: { omit: { takenBack: true, takenIds: true, withdrawnHashes: true } },
 } as const satisfies Prisma.EventSelect
 
 type EventRow = Prisma.EventGetPayload<{ select: typeof eventColumns }>
 
 export type EventWithNotes = {
   event: NotesEvent
+  /** Only for guests, so it isn't part of `event`, which pages get. */
+  joinUrl: string | null
   moderatorIds: string[]
   board: 'before' | 'running' | 'closed' | null
   boardHasTopics: boolean
@@ -60,9 +63,10 @@ export type EventWithNotes = {
 }
 
 export type SavedNotes = NonNullable<EventWithNotes['notes']>
+export type EventWithExistingNotes = EventWithNotes & { notes: SavedNotes }
 
 function toNotes(row: NonNullable<EventRow['notes']>): EventWithNotes['notes'] {
-  const { photos, recordingUrl, slidesUrl, came, tree, takenBack: _takenBack, takenIds: _takenIds, ...notes } = row
+  const { photos, recordingUrl, slidesUrl, came, tree, ...notes } = row
   const extras = { photos: photos as NotesExtras['photos'], recordingUrl, slidesUrl, came }
   return { ...notes, visibility: notes.sharedAt ? 'shared' : notes.status, tree: tree as unknown as Root, extras }
 }
@@ -84,6 +88,7 @@ function toEventWithNotes(row: EventRow): EventWithNotes {
       place,
       links: links as NotesEvent['links'],
     },
+    joinUrl: row.joinUrl,
     moderatorIds: row.moderators.map(({ personId }) => personId),
     board: row.board?.stage ?? null,
     boardHasTopics: (row.board?._count.topics ?? 0) > 0,
@@ -245,7 +250,7 @@ export async function readEventPrivacySettings(
   eventIds: readonly string[],
 ): Promise<(Confidentiality & { id: string })[]> {
   return tx.$queryRaw`
-    SELECT given."id",
+    SELECT given."id", e."joinUrl",
            e."chathamHouse" IS TRUE OR b."id" IS NULL AND EXISTS (SELECT FROM "Site" WHERE "chathamHouse") AS "chathamHouse",
            e."notesHidden" IS TRUE AND EXISTS (SELECT FROM "Line" WHERE "boardId" = e."id") AS "privateNotes"
       FROM unnest(${eventIds}::uuid[]) given("id") LEFT JOIN "Event" e ON e."id" = given."id" LEFT JOIN "Board" b ON b."id" = e."id"`

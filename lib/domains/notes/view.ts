@@ -39,6 +39,11 @@ export type NotesExtras = {
   came: number | null
 }
 
+/** `items` were hidden or withdrawn on the board, and `joinLinks` lead to the event's call. */
+export type Unpublishable = { items: string[]; joinLinks: string[] }
+
+export const listOfUnpublishable = ({ items, joinLinks }: Unpublishable): string[] => [...joinLinks, ...items]
+
 export type NotesView = {
   event: NotesEvent
   covered: EventWithCover
@@ -86,8 +91,12 @@ export type NotesForEditor = {
   /** The link to shared notes. Null unless the viewer may publish. */
   sharedUrl: string | null
   mayPublish: boolean
-  /** Texts that were hidden, changed or taken back on the board, but are still in the notes. Editors are asked to remove them. */
+  /** Texts that were hidden, changed or taken back on the board, but are still in the notes. */
   hiddenWords: string[]
+  /** What keeps the notes from being shared or published. */
+  unpublishable: Unpublishable
+  /** Those of `hiddenWords` that stand inside a longer text, which only an editor can judge. */
+  partlyQuoted: string[]
   /** Items of the closed board that are missing from the saved notes. */
   missing: BoardOffer[]
   /** Why notes cannot be started now; null if they can. */

@@ -1,5 +1,5 @@
 import { anonymizePersonOnBoard } from '#domains/board/commands-anonymize'
-import { readBoardIdsOfPerson } from '#domains/board/store/anonymize'
+import { readBoardIdsOfPerson, readGuestsNamedAfterPerson } from '#domains/board/store/anonymize'
 import { readTopicCopies } from '#domains/board/store/carry-over'
 import { releaseRoles } from '#domains/events/roles/commands-release-and-restore'
 import { notifyOrganizersOfDeletedModerator } from '#domains/events/roles/deleted-moderators'
@@ -9,6 +9,7 @@ import { nextCalendarSequence } from '#domains/events/rules'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import { findRsvp } from '#domains/events/store'
 import { enqueueMail } from '#domains/mail/outbox'
+import { removeOwnerNames } from '#domains/notes/editing/commands-keep-private'
 import { isUntouchedDraft } from '#domains/notes/store'
 import { noSuchPerson } from '#domains/people/person/rules'
 import { lockOrganizers, lockPerson } from '#domains/people/person/store'
@@ -125,7 +126,7 @@ async function deletePerson(
   })
 }
 
-/** Removes a person's data from a board, and from the draft of the notes that was generated from it. */
+/** Removes a person's data from a board, and what the site wrote of them from its notes. */
 async function erasePersonFromBoard(
   tx: Tx,
   boardId: string,
@@ -133,9 +134,11 @@ async function erasePersonFromBoard(
   words: boolean,
   copies?: string[],
 ): Promise<void> {
+  // The notes come first, while the board still has the name.
+  const guestIds = (await readGuestsNamedAfterPerson(tx, personId)).map(({ id }) => id)
+  await removeOwnerNames(tx, boardId, { OR: [{ personId }, { id: { in: guestIds } }] })
+
   await anonymizePersonOnBoard(tx, boardId, personId, words, copies)
-  // Regenerate the draft later, in a job. Notes must be locked before their board, but we already hold the board's
-  // lock.
   if (await isUntouchedDraft(tx, boardId)) await enqueueJob(tx, 'redraft-notes', { boardId })
 }
 

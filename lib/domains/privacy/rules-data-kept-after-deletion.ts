@@ -135,7 +135,7 @@ export const afterDeletion = perLanguage((): readonly { what: string; tables?: r
   },
   {
     what: t(
-      'Published notes, and drafts of notes that someone has edited, as they were written. If they mention you, ask the organizers to change them.',
+      'In meeting notes: your name where someone typed it. We remove it where the site wrote it, in brackets after your actions. To have a typed name removed, ask the organizers.',
     ),
   },
   {

@@ -85,6 +85,19 @@ export async function keepOnlyAsVersion(tx: Tx, owner: VersionOwner, text: Saved
   await tx.textVersion.deleteMany({ where: { ...owner, fromBoard: true } })
 }
 
+/** Changes the words of all of a text's versions and autosaves. The caller has locked the text's row. */
+export async function rewriteVersions(
+  tx: Tx,
+  owner: VersionOwner,
+  change: (markdown: string) => string,
+): Promise<void> {
+  for (const version of await tx.textVersion.findMany({ where: owner, select: { id: true, markdown: true } })) {
+    const markdown = change(version.markdown)
+    if (markdown !== version.markdown)
+      await tx.textVersion.updateMany({ where: { id: version.id }, data: { markdown } })
+  }
+}
+
 export async function deleteAutosaves(tx: Tx, authorId: string, { formId, resumedId }: OwnAutosaves): Promise<void> {
   const resumed = resumedId ? [{ id: resumedId, formId: { not: null } }] : []
   await tx.textVersion.deleteMany({ where: { authorId, OR: [{ formId }, ...resumed] } })

@@ -140,10 +140,10 @@ it('drops sentences that are taken back from an unsaved draft', async () => {
 })
 
 it.each([saveNotesDraft, publishNotes])(
-  'warns of sentences that were taken back while the notes quote them (%#)',
+  'warns of sentences that were taken back while the notes quote them in a longer text (%#)',
   async (write) => {
-    const { takeBack, save, say, draft, organizerActor } = await twoSentences()
-    await save(await draft(), write)
+    const { takeBack, save, say, organizerActor } = await twoSentences()
+    await save('Zora said: We regret ours, and I regret coming.', write)
     await takeBack()
     expect((await organizerActor()).hiddenWords).toEqual(['We *regret* ours', 'I regret coming'])
 

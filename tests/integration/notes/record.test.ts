@@ -152,12 +152,13 @@ it('leaves the board as it is when a program publishes, unless it says otherwise
   expect(await linesInPublic()).toBe(0)
 })
 
-it('gives the editor the calls of all events and series, but only for an organizer', async () => {
+it('gives the editor the calls of other events and series, but only for an organizer', async () => {
   const { eventId, organizer, moderator } = await aMeeting()
   const ofEvents = 'https://meet.example.org/events'
   const ofSeries = 'https://meet.example.org/series'
   accepted(await createSeries(organizer, seriesInput({ joinUrl: ofSeries })))
   await db().event.updateMany({ data: { joinUrl: ofEvents } })
+  await db().event.update({ where: { id: eventId }, data: { joinUrl: 'https://meet.example.org/own' } })
 
   expect((await getBoardPrivacyInfo(organizer, eventId))?.callUrls).toEqual([ofEvents, ofSeries])
   expect((await getBoardPrivacyInfo(moderator, eventId))?.callUrls).toEqual([])

@@ -16,7 +16,7 @@ async function publishWithHidden(title: string, ...moreDecisions: string[]) {
   const { eventId, olga, organizer } = await aMeeting()
   const send = async (command: Parameters<typeof run>[2]) => accepted(await run(olga.claim, eventId, command))
   const topicId = await aTopic(olga.claim, eventId, 'Releases')
-  await send({ type: 'hide', what: 'topic', targetId: await aTopic(olga.claim, eventId, title) })
+  const targetId = await aTopic(olga.claim, eventId, title)
   await send({ type: 'set-phase', phase: 'discussing' })
   await send({ type: 'start-topic', topicId })
   await send({ type: 'add-line', topicId, kind: 'decision', text: decision })
@@ -26,6 +26,8 @@ async function publishWithHidden(title: string, ...moreDecisions: string[]) {
   accepted(await startNotes(organizer, eventId))
   const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId } })
   accepted(await publishNotes(organizer, eventId, { markdown, revision }))
+  // No job runs, as for notes that an earlier release published.
+  await send({ type: 'hide', what: 'topic', targetId })
 
   return async () => ({
     searched: (await db().searchItem.findFirstOrThrow({ where: { kind: 'notes' } })).body,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findActionItems } from '#domains/notes/action-items/rules'
+import { findActionItems } from '#domains/notes/topics/rules-action-items'
 import { topicTitlesOf } from '#domains/notes/view'
 import { renderMarkdown } from '#lib/markdown/render'
 import { type Files, readFiles } from '#tests/support/text/imports'

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import type { Element, Nodes } from 'hast'
 import { describe, expect, it } from 'vitest'
-import { findActionItems } from '#domains/notes/action-items/rules'
 import { renderDraft } from '#domains/notes/editing/commands-draft-from-board'
 import { buildNotesDraftMarkdown, type DraftTopic } from '#domains/notes/text/rules'
+import { findActionItems } from '#domains/notes/topics/rules-action-items'
 import { topicTitlesOf } from '#domains/notes/view'
 import { renderMarkdown, renderMarkdownOrThrow } from '#lib/markdown/render'
 

@@ -1,7 +1,5 @@
-import { globSync } from 'node:fs'
-import { dirname } from 'node:path'
 import { expect, it } from 'vitest'
-import { findPrivateDetails } from '#domains/notes/text/rules-find-private-details'
+import { findPrivateDetails, withoutCallLinks } from '#domains/notes/text/rules-find-private-details'
 
 const room = 'https://meet.example.org/tea_room'
 const calls = [`${room}?pwd=1`, 'https://video.example.org/watch?v=live', 'https://example.org/#tea']
@@ -21,18 +19,18 @@ it.each([
   expect(find(markdown).callLinks).toHaveLength(1)
 })
 
-// So that a new page with a token can't be forgotten.
-const personalPaths = globSync('app/**/{page.tsx,route.ts}')
-  .filter((file) => file.includes('[token]') && !file.startsWith('app/api/'))
-  .map((file) => dirname(file).replaceAll(/^app|\/\(\w+\)/g, ''))
-
-it('knows the pages that take a token', () => {
-  expect(personalPaths).toEqual(expect.arrayContaining(['/j/[token]', '/feedback/[token]', '/unsubscribe/[token]']))
-})
-
-it.each(personalPaths)('finds a guest’s personal link to %s', (path) => {
-  const link = `https://tea.example.org${path.replace('[token]', '0193c5d2-7b1a-7c3e-8f00-0123456789ab.abc')}`
-  expect(find(`Use mine: ${link}`).personalLinks).toEqual([link])
+it.each([
+  [`- <${room}>\n- Tea`, '- Tea'],
+  [`- Same call next month: <https://meet.example.org/tea%5Froom>`, '- Same call next month:'],
+  [
+    `Come to [our call](${room}), or to [the café](https://example.org/café).`,
+    'Come to our call, or to [the café](https://example.org/café).',
+  ],
+  [`Our call (${room}) ran late`, 'Our call ran late'],
+  [`- [ ] [${room}](${room})`, ''],
+  [`下次见：${room}。谢谢`, '下次见：。谢谢'],
+])('cuts the call out of %s', (markdown, rest) => {
+  expect(withoutCallLinks(markdown, calls)).toBe(rest)
 })
 
 it('finds each email address once', () => {
@@ -49,5 +47,5 @@ it.each([
   '@ana@social.example.org',
   'react@19.1.0',
 ])('finds nothing in %s', (markdown) => {
-  expect(find(markdown)).toEqual({ callLinks: [], personalLinks: [], emails: [] })
+  expect(find(markdown)).toEqual({ callLinks: [], emails: [] })
 })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { findActionItems } from '#domains/notes/action-items/rules'
 import { buildNotesDraftMarkdown, closingTextsOf, type DraftTopic } from '#domains/notes/text/rules'
 import { missingBoardItems, withMissingItems } from '#domains/notes/text/rules-missing-board-items'
+import { findActionItems } from '#domains/notes/topics/rules-action-items'
 import { takeawaysWithTopicsOf } from '#domains/notes/topics/view-outline'
 import { topicTitlesOf } from '#domains/notes/view'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'

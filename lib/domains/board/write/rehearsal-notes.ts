@@ -12,6 +12,7 @@ const emptyDraft = {
   tree: { type: 'root', children: [] },
   takenBack: [],
   takenIds: [],
+  withdrawnHashes: [],
   photos: [],
   recordingUrl: null,
   slidesUrl: null,

@@ -1,3 +1,4 @@
+import type { LoggedEvent } from '#domains/board/model/board-events'
 import { diffMaps } from '#domains/board/model/immutable-maps'
 import type { Board, Id, Participant } from '#domains/board/model/state'
 import { lockEarlierTopics } from '#domains/board/store/carry-over'
@@ -13,8 +14,8 @@ import {
   readQuorumParticipants,
   tryLockBoard,
 } from '#domains/board/store/read'
-import { saveRewrittenLines, saveTakenBackTexts } from '#domains/board/store/taken-back'
-import { saveBoard } from '#domains/board/store/write'
+import { saveTakenBackTexts } from '#domains/board/store/taken-back'
+import { type CommandLogEntry, saveBoard } from '#domains/board/store/write'
 import { lockEvent } from '#domains/events/store'
 import { createBoardIfMissing } from '#domains/site/store-create-board'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -129,8 +130,7 @@ async function saveCommandBatch(
   if (entries.length === 0) return
 
   await saveBoard(tx, boardId, before, board, entries)
-  await saveTakenBackTexts(tx, boardId, before, entries)
-  await saveRewrittenLines(tx, boardId, before, board)
+  await saveTakenBackTexts(tx, boardId, { before, after: board }, entries)
   if (entries.some(({ type }) => type === 'start-over')) await clearRehearsalNotes(tx, boardId)
 
   for (const { personId, act, what } of auditEntries)
@@ -140,7 +140,7 @@ async function saveCommandBatch(
       { act, subject: 'event', subjectId: boardId, detail: { what } },
     )
 
-  const task = notesDraftUpdateJobOf(before, board)
+  const task = notesDraftUpdateJobOf(before, board) ?? (await savedNotesJobOf(tx, boardId, entries))
   if (task) await enqueueJob(tx, task, { boardId }, { key: `${task}:${boardId}` })
 }
 
@@ -155,4 +155,21 @@ function notesDraftUpdateJobOf(before: Board, after: Board): 'board-closed' | 'b
   }
   const differs = parts.some((part) => before[part] !== after[part])
   return differs || diffMaps(before.participants, after.participants).put.some(isRenamed) ? 'board-changed' : null
+}
+
+/** The events after which saved notes may hold something that the board no longer shows. */
+const concealingEvents = new Set<LoggedEvent['type']>([
+  'hidden',
+  'line-removed',
+  'line-taken',
+  'line-edited',
+  'topic-removed',
+  'settings-changed',
+  'undone',
+])
+
+/** A board that was left open or reopened can have saved notes, even published ones. */
+async function savedNotesJobOf(tx: Tx, eventId: Id, entries: readonly CommandLogEntry[]) {
+  const conceals = entries.some(({ events }) => events.some(({ type }) => concealingEvents.has(type)))
+  return conceals && (await tx.notes.count({ where: { eventId } })) > 0 ? 'board-changed' : null
 }

@@ -1,14 +1,13 @@
-import { h } from 'hastscript'
 import { batchesOf } from '#domains/import/store'
 import { yieldIfBusy } from '#domains/import/yield-to-event-loop'
 import { markdownKindOfSiteText, type SiteTextKey } from '#domains/site/view'
 import { renderArticle } from '#lib/markdown/article'
+import { renderOrPreformat } from '#lib/markdown/preformatted'
 import { type Rendered, renderMarkdown } from '#lib/markdown/render'
 
-/** Renders an exported text. A text over the current limits is shown as preformatted plain text. */
 export function renderExportedText(markdown: string, kind: SiteTextKey | 'page' | 'event'): Rendered {
-  const rendered = kind === 'page' ? renderArticle(markdown) : renderMarkdown(markdown, markdownKindOfSiteText(kind))
-  return { markdown, tree: rendered.ok ? rendered.value.tree : h(null, h('pre', markdown)) }
+  if (kind === 'page') return renderOrPreformat(markdown, renderArticle)
+  return renderOrPreformat(markdown, (text) => renderMarkdown(text, markdownKindOfSiteText(kind)))
 }
 
 /** Converts records to rows in batches. Rendering is slow, so it yields to other requests after each record. */

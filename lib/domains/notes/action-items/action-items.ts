@@ -5,6 +5,7 @@ import { mayEditNotes } from '#domains/notes/policy'
 import { type EventWithNotes, lockNotes, readEventWithNotes } from '#domains/notes/store'
 import { actionWordsSqlPattern } from '#domains/notes/text/rules-headings'
 import type { Phrase } from '#domains/notes/text/rules-text-matching'
+import { findActionItems } from '#domains/notes/topics/rules-action-items'
 import { type Outcome, withoutHiddenTopic } from '#domains/notes/topics/view-outcomes'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -14,7 +15,7 @@ import { withoutHiddenComments } from '#lib/markdown/comments'
 import { renderMarkdown } from '#lib/markdown/render'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { type ActionChange, findActionItems, type OpenAction, withActionDone } from './rules.ts'
+import { type ActionChange, type OpenAction, withActionDone } from './rules.ts'
 
 const noSuchAction = () =>
   fail('not-found', 'no-such-action', t('That action is no longer in the notes. Reload the page.'))

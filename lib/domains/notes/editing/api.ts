@@ -28,7 +28,7 @@ export const readNotes = operation({
       hiddenWords: z
         .array(z.string())
         .describe(
-          'Texts that a moderator has hidden on the board, takeaways that were taken back, and words that their author has replaced, if they are still in the notes.',
+          'Texts that a moderator has hidden on the board, notes that were taken back, and words that their author has replaced, if they are still in the notes.',
         ),
     }),
   },
@@ -41,7 +41,7 @@ export const changeNotes = operation({
   tag: 'organizing',
   access: 'moderators-and-note-takers',
   summary:
-    'Begins the notes of an event, from its closed board if there is one, saves them, publishes or unpublishes them. `close-board` closes a board that is still running, which drafts the notes; note-takers may not. Only organizers publish and unpublish. Publishing also sends them to the guests with the thank-you email. Those emails wait ten minutes for corrections, unless you call `send-now`. Notes that are shared by link in Organize are a `draft` that only organizers save, and `unpublish` stops sharing them. Send the `revision` that you read. Photos, `recordingUrl`, `slidesUrl` and `came` stay as they are unless you send them.',
+    'Begins the notes of an event, from its closed board if there is one, saves them, publishes or unpublishes them. `close-board` closes a board that is still running, which drafts the notes; note-takers may not. Only organizers publish and unpublish. Publishing also sends them to the guests with the thank-you email. Those emails wait ten minutes for corrections, unless you call `send-now`. Notes that are shared by link in Organize are a `draft` that only organizers save, and `unpublish` stops sharing them. Notes with readers are refused as `private-text` while they hold the event’s link to join, or a whole item that was hidden or withdrawn on the board; the answer names each. Send the `revision` that you read. Photos, `recordingUrl`, `slidesUrl` and `came` stay as they are unless you send them.',
   byToken: true,
   params: eventParams,
   body: notesActionBody,
@@ -55,7 +55,7 @@ export const changeNotes = operation({
     403: ['not-your-notes', 'organizers-only', 'already-published', 'not-moderator'],
     404: ['no-such-event', 'no-notes'],
     409: ['edited-meanwhile', 'not-published', 'event-cancelled', 'meeting-ahead', 'board-running'],
-    422: ['notes-empty', 'no-such-picture', 'text-too-long', 'text-too-nested'],
+    422: ['notes-empty', 'private-text', 'no-such-picture', 'text-too-long', 'text-too-nested'],
     429: ['too-many'],
   },
 })

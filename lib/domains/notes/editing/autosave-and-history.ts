@@ -1,6 +1,8 @@
 import type { Root } from 'hast'
 import { readBoardNotes, readModeratorHiddenTexts } from '#domains/notes/store'
+import { erasedOwners, readOwnedActions } from '#domains/notes/store-owned-actions'
 import { markItemsTaken } from '#domains/notes/store-taken-items'
+import { withoutOwnerNames } from '#domains/notes/text/rules-owner-names'
 import { addLinksToLibraryEntries } from '#domains/notes/topics/queries-library-links'
 import { mayEditLibrary } from '#domains/resources/library/policy'
 import { readEntry } from '#domains/resources/library/store-library-pages'
@@ -199,15 +201,22 @@ export async function mergeTypedWithSavedText(
   const { owner, saved } = text.value
   const base = owner && (await readTextAtRevision(db(), owner, typed.revision))
   const { fromTyped, fromVersion } = await readWithdrawnBoardTextFilters(text.value)
-  const mine = fromTyped(typed.markdown)
+  const unnamed = await withoutErasedOwners(owner, typed.markdown)
+  const mine = fromTyped(unnamed)
   if (base === null) return ok({ markdown: mine, changes: compareTexts(mine, saved), outcome: 'separate' })
   // A generated draft is empty while its board is reopened. Don't merge it, or the typed text would be deleted.
   if (base.fromBoard && saved === '') return ok({ markdown: mine, changes: [], outcome: 'merged' })
   // Trim both texts to match the typed one, which is trimmed: a generated draft ends with a line break.
   const [before, theirs] = [base.markdown.trim(), saved.trim()]
-  const { text: merged, overlaps } = mergeTexts(before, theirs, typed.markdown)
+  const { text: merged, overlaps } = mergeTexts(before, theirs, unnamed)
   const changes = compareTexts(fromVersion(before), theirs)
   return ok({ markdown: fromTyped(merged), changes, outcome: overlaps ? 'overlapping' : 'merged' })
+}
+
+/** Erasing a person also changes the version that a merge starts from, so their name would pass for the editor's own words. */
+async function withoutErasedOwners(owner: VersionOwner | null, typed: string): Promise<string> {
+  if (!owner?.notesId) return typed
+  return withoutOwnerNames(typed, await readOwnedActions(db(), owner.notesId, erasedOwners, typed))
 }
 
 /** Renders a text as its page would, without saving it. */

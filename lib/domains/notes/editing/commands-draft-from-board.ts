@@ -9,6 +9,7 @@ import { deleteVersionsUnlessBeingEdited, saveVersion } from '#domains/site/stor
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { type Rendered, renderMarkdown, renderMarkdownOrThrow } from '#lib/markdown/render'
 import { t } from '#lib/translation/t'
+import { followBoardPrivacy } from './commands-keep-private.ts'
 import { versionOwnerOf } from './commands-with-history.ts'
 
 /**
@@ -16,6 +17,7 @@ import { versionOwnerOf } from './commands-with-history.ts'
  * get an email if the board has new items.
  */
 export async function draftNotesFromBoard(boardId: string): Promise<void> {
+  await followBoardPrivacy(boardId)
   await transaction(async (tx) => {
     const { meeting, board } = await refreshDraftAndNotify(tx, boardId)
     if (!board || meeting?.notes?.status !== 'draft' || meeting.notes.fromBoard) return
@@ -26,8 +28,9 @@ export async function draftNotesFromBoard(boardId: string): Promise<void> {
   })
 }
 
-/** Regenerates an unedited draft after its closed board is changed or reopened. Idempotent. */
+/** After a board is changed or reopened: regenerates an unedited draft, and takes what is private out of saved notes. Idempotent. */
 export async function updateNotesDraft(boardId: string): Promise<void> {
+  await followBoardPrivacy(boardId)
   await transaction((tx) => refreshDraftAndNotify(tx, boardId))
 }
 

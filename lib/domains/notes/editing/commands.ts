@@ -14,6 +14,7 @@ import type { NotesExtras, NotesVisibility } from '#domains/notes/view'
 import { readPictureSizes } from '#domains/site/pictures/store'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
+import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import { pictureIdOf } from '#lib/markdown/links'
@@ -22,6 +23,7 @@ import { editConflict, fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { regenerateDraft } from './commands-draft-from-board.ts'
 import { updateNotesWithHistory } from './commands-with-history.ts'
+import { checkNothingUnpublishable, withoutUnnamedOwners } from './queries-private-text.ts'
 import {
   checkMayWriteNotes,
   checkNotChangedMeanwhile,
@@ -35,8 +37,6 @@ import {
 
 const noNotes = () => fail('not-found', 'no-notes', t('This event has no notes yet.'))
 
-type EventWithExistingNotes = store.EventWithNotes & { notes: store.SavedNotes }
-
 async function loadEventForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.EventWithNotes>> {
   const meeting = isId(eventId) ? await store.readEventWithNotes(tx, { id: eventId }) : null
   if (!meeting) return noSuchEvent()
@@ -48,7 +48,7 @@ export async function loadNotesForEditor(
   tx: Tx,
   actor: Actor,
   eventId: string,
-): Promise<Result<EventWithExistingNotes>> {
+): Promise<Result<store.EventWithExistingNotes>> {
   const meeting = await loadEventForEditor(tx, actor, eventId)
   if (!meeting.ok) return meeting
   const { notes } = meeting.value
@@ -171,7 +171,9 @@ async function saveNotesWithIntent(
     const isCurrent = checkNotChangedMeanwhile(notes, input.revision, intent)
     if (!isCurrent.ok) return isCurrent
 
-    const change = await prepareChange(tx, notes, input, intent)
+    // From here on, a text that is taken back on the board waits for this save, and then leaves the notes by itself.
+    await store.lockNotes(tx, eventId)
+    const change = await prepareChange(tx, meeting.value, input, intent)
     if (!change.ok) return change
 
     const authorId = actor.kind === 'member' ? actor.id : null
@@ -193,7 +195,7 @@ async function saveNotesWithIntent(
 /** Only organizers give notes readers, or change notes that have them. Note-takers can't change who reads the board either. */
 function checkMaySave(
   actor: Actor,
-  meeting: EventWithExistingNotes,
+  meeting: store.EventWithExistingNotes,
   input: NotesInput,
   becomes: NotesVisibility | null,
 ): Result<null> {
@@ -210,12 +212,14 @@ function checkMaySave(
 /** What to store for the editor's input. Fails if the text or a photo can't be used. */
 async function prepareChange(
   tx: Tx,
-  notes: store.SavedNotes,
-  input: NotesInput,
+  meeting: store.EventWithExistingNotes,
+  typed: NotesInput,
   intent: Intent,
 ): Promise<Result<store.NotesChange & { text: Rendered }>> {
+  const { event, notes } = meeting
   const { becomes } = effects[intent]
-  const text = renderNotesMarkdown(input.markdown)
+  const input = await withoutPersonalLinks(tx, typed)
+  const text = renderNotesMarkdown(await withoutUnnamedOwners(tx, event.id, input))
   if (!text.ok) return text
 
   const fits = checkTextFitsReaders(text.value.markdown, notes.visibility, becomes)
@@ -224,8 +228,12 @@ async function prepareChange(
   const extras = await resolveNotesExtras(tx, input)
   if (!extras.ok) return extras
 
-  const now = await readDatabaseTime(tx)
   const getsNewReaders = becomes !== null && becomes !== notes.visibility
+  const content = { markdown: text.value.markdown, extras: { ...notes.extras, ...extras.value } }
+  const publishable = await checkNothingUnpublishable(tx, meeting, content, getsNewReaders)
+  if (!publishable.ok) return publishable
+
+  const now = await readDatabaseTime(tx)
 
   return ok({
     text: text.value,

@@ -41,7 +41,7 @@ function topicsWithClues({ topics }: BoardNotes, taken: ReadonlySet<string>): So
 
   return topics.map((topic) => {
     const texts = textsOf(topic).filter(isClue)
-    return taken.has(topic.id ?? '') ? { ...topic, clues: { texts, boardTitles } } : topic
+    return taken.has(topic.id ?? '') ? { ...topic, clues: { texts, boardTitles } } : { ...topic, keptTexts: texts }
   })
 }
 

@@ -1,8 +1,14 @@
-import { makeTextInNotesTest, normalizeForMatching, withoutMarker } from '#lib/text/find-in-markdown'
+import {
+  makeTextInNotesTest,
+  normalizeForMatching,
+  withoutListOrHeadingMarker,
+  withoutMarker,
+} from '#lib/text/find-in-markdown'
 import type { DraftTopic } from './rules.ts'
 import {
   type HeadingKind,
   isBoardFactsLine,
+  isUntitled,
   kindOfLabel,
   structuralHeading,
   writtenHeadingsOf,
@@ -11,7 +17,7 @@ import {
 // Finds a board's texts and topics in notes that people have edited.
 
 /** A section's line indexes: `from` is its heading, `next` the next heading, `to` the end of its subsections. */
-type Section = { title: string; level: number; from: number; next: number; to: number; isBoardTopic: boolean }
+export type Section = { title: string; level: number; from: number; next: number; to: number; isBoardTopic: boolean }
 
 function hasBoardFactsBelow(lines: readonly string[], heading: number): boolean {
   const below =
@@ -44,13 +50,19 @@ export const hasHeading = ({ title, isBoardTopic }: Section, kind: HeadingKind) 
 export const findTopLevelSection = (lines: readonly string[], kind: HeadingKind) =>
   sectionsIn(lines).find((one) => one.level <= 2 && hasHeading(one, kind))
 
-/** `clues` find a topic whose heading was reworded: the texts of its items, and the normalized titles of all topics. */
-export type SoughtTopic = DraftTopic & { clues?: { texts: readonly string[]; boardTitles: readonly string[] } }
+/**
+ * `clues` find a topic whose heading was reworded: the texts of its items, and the normalized titles of all topics. A topic
+ * that the notes haven't taken has `keptTexts` instead, which find the items that stayed while its title was hidden.
+ */
+export type SoughtTopic = DraftTopic & {
+  clues?: { texts: readonly string[]; boardTitles: readonly string[] }
+  keptTexts?: readonly string[]
+}
 
 /** The line indexes of a topic's section, or of its item under "Not reached". */
 export type TopicPlace = { from: number; to: number }
 
-function isStandard(lines: readonly string[], { from, isBoardTopic }: Section): boolean {
+export function isStandardSection(lines: readonly string[], { from, isBoardTopic }: Section): boolean {
   const words = (lines[from] ?? '').replace(/[#*_]/g, '').trim()
   return !isBoardTopic && (kindOfLabel(words) !== undefined || structuralHeading.test(words))
 }
@@ -58,7 +70,7 @@ function isStandard(lines: readonly string[], { from, isBoardTopic }: Section): 
 /** The sections whose heading isn't standard. The text of each includes its standard subsections, such as "Decisions". */
 function customSectionsOf(lines: readonly string[], sections: readonly Section[]) {
   const texts = new Map<Section, string>()
-  const standard = new Set(sections.filter((one) => isStandard(lines, one)))
+  const standard = new Set(sections.filter((one) => isStandardSection(lines, one)))
   // "## Takeaways" is the closing round, even below a title.
   const owners = sections.filter((one) => one.level <= 2 || !standard.has(one))
   for (const { from, next } of sections) {
@@ -101,4 +113,15 @@ export function makeTopicFinder(lines: readonly string[]): (topic: SoughtTopic) 
     custom ??= customSectionsOf(lines, sections)
     return custom.find((one) => !clues.boardTitles.includes(one.title) && clues.texts.some((text) => one.has(text)))
   }
+}
+
+/** The index of the line that stands in for this topic's title, which was hidden. */
+export function findUntitledLine(lines: readonly string[], { keptTexts = [] }: SoughtTopic): number | undefined {
+  const hasKeptText = ({ from, to }: TopicPlace) => {
+    const has = makeTextInNotesTest(lines.slice(from + 1, to).join('\n'))
+    return keptTexts.some((text) => has(text))
+  }
+  const places = [...sectionsIn(lines), ...notReachedItemsIn(lines)]
+
+  return places.filter(({ from }) => isUntitled(withoutListOrHeadingMarker(lines[from] ?? ''))).find(hasKeptText)?.from
 }

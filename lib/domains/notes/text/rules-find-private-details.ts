@@ -1,8 +1,8 @@
 import { callUrlMatcher } from '#domains/events/meeting-links/rules'
-import { isPersonalLink } from '#lib/auth/personal-links'
 import { findUrls } from '#lib/markdown/urls'
+import { withoutListOrHeadingMarker } from '#lib/text/find-in-markdown'
 
-export type PrivateDetails = { callLinks: string[]; personalLinks: string[]; emails: string[] }
+export type PrivateDetails = { callLinks: string[]; emails: string[] }
 
 // Not after a slash or an @, as in a mailing list's archive or a Mastodon name.
 const emailAddress = /(?<![\p{L}\d._%+/@-])[\p{L}\d._%+-]{1,64}@(?:[\p{L}\d-]{1,63}\.){1,8}\p{L}{2,24}/gu
@@ -12,12 +12,30 @@ export function findPrivateDetails(markdown: string, callUrls: readonly string[]
   // Undo Markdown's escapes, and separate URLs from the marks around them.
   const text = markdown.replaceAll('\\', '').replace(/\]\(|[*`|]|(?<=^|\s)_{1,3}|_{1,3}(?=[.,]?(?:\s|$))/g, ' $& ')
   const urls = [...new Map(findUrls(text).map((found) => [found.typed, found])).values()]
-  const linksThat = (matches: (url: string) => boolean) =>
-    urls.filter(({ url }) => matches(url)).map(({ typed }) => typed)
+  const isCall = callUrlMatcher(callUrls)
 
   return {
-    callLinks: linksThat(callUrlMatcher(callUrls)),
-    personalLinks: linksThat(isPersonalLink),
+    callLinks: urls.filter(({ url }) => isCall(url)).map(({ typed }) => typed),
     emails: [...new Set(text.match(emailAddress))],
   }
+}
+
+/** Cuts the links to these calls out of a text, and keeps their labels. A line with nothing else goes. */
+export function withoutCallLinks(markdown: string, callUrls: readonly string[]): string {
+  const hasLink = (text: string) => findPrivateDetails(text, callUrls).callLinks.length > 0
+  if (callUrls.length === 0 || !hasLink(markdown)) return markdown
+
+  const cutFrom = (line: string) =>
+    line
+      .replace(/!?\[([^[\]]*)\]\([^()]*\)/g, (link, label) => (hasLink(link) ? label : link))
+      .replace(/ ?(?:<[^\s<>]+>|[!-'*-~]+)/g, (word) => (hasLink(word) ? '' : word))
+
+  const cutOrDrop = (line: string) => {
+    const cut = cutFrom(line).replaceAll(' ()', '')
+    return hasLink(cut) || withoutListOrHeadingMarker(`${cut} `).trim() === '' ? [] : cut
+  }
+  return markdown
+    .split('\n')
+    .flatMap((line) => (hasLink(line) ? cutOrDrop(line) : line))
+    .join('\n')
 }

@@ -16,7 +16,7 @@ export type HeadingKind = (typeof groupedLineKinds)[number] | 'notReached'
 type NotesWords = Record<HeadingKind, [written: string, ...synonyms: string[]]> &
   Record<'attendance' | 'aboveTopics' | 'maybeAboveTopics' | 'otherSections' | 'proposedBy', string[]> &
   Record<'votes' | 'minutes', [one: string, many: string]> &
-  Record<'underAMinute' | 'table' | 'togetherWith' | 'due', string>
+  Record<'underAMinute' | 'table' | 'togetherWith' | 'due' | 'untitled', string>
 
 const english: NotesWords = {
   takeaway: ['Takeaways', 'Takeaway', 'Take-aways', 'Take-away'],
@@ -48,6 +48,7 @@ const english: NotesWords = {
   table: 'table',
   togetherWith: 'Together with:',
   due: 'by',
+  untitled: 'Untitled',
 }
 
 const wordsByLanguage: Partial<Record<Language, NotesWords>> = {
@@ -69,6 +70,7 @@ const wordsByLanguage: Partial<Record<Language, NotesWords>> = {
     table: 'Tisch',
     togetherWith: 'Zusammen mit:',
     due: 'bis',
+    untitled: 'Ohne Titel',
   },
   'es-ES': {
     takeaway: ['Conclusiones', 'Conclusión', 'Aprendizajes', 'Ideas clave'],
@@ -87,6 +89,7 @@ const wordsByLanguage: Partial<Record<Language, NotesWords>> = {
     table: 'mesa',
     togetherWith: 'Junto con:',
     due: 'para el',
+    untitled: 'Sin título',
   },
   'fr-FR': {
     takeaway: ['À retenir', 'A retenir', 'Points clés', 'Enseignements'],
@@ -105,6 +108,7 @@ const wordsByLanguage: Partial<Record<Language, NotesWords>> = {
     table: 'table',
     togetherWith: 'Regroupé avec\u00a0:',
     due: 'pour le',
+    untitled: 'Sans titre',
   },
   'pt-BR': {
     takeaway: ['Aprendizados', 'Aprendizado', 'Conclusões', 'Conclusão'],
@@ -123,6 +127,7 @@ const wordsByLanguage: Partial<Record<Language, NotesWords>> = {
     table: 'mesa',
     togetherWith: 'Junto com:',
     due: 'até',
+    untitled: 'Sem título',
   },
   [testLanguage]: {
     takeaway: ['Ťáķéáŵáýšééé'],
@@ -141,6 +146,7 @@ const wordsByLanguage: Partial<Record<Language, NotesWords>> = {
     table: 'ťáƀļééé',
     togetherWith: 'Ťóĝéťĥéŕééé ŵíťĥé:',
     due: 'ƀýé',
+    untitled: 'Úñťíťļéđééé',
   },
 }
 
@@ -200,10 +206,14 @@ export const structuralHeading = labelPattern(
   anyOf('aboveTopics'),
   anyOf('maybeAboveTopics'),
   anyOf('otherSections'),
+  anyOf('untitled'),
   ...groupedLineKinds.flatMap(writtenHeadingsOf),
 )
 
 export const isNotReachedHeading = (title: string): boolean => rows.some(({ notReached }) => notReached.includes(title))
+
+/** Whether this stands in for a hidden title, above the notes that were kept. */
+export const isUntitled = (title: string): boolean => rows.some(({ untitled }) => untitled === title)
 
 const labels = [
   ['takeaways', takeawaysHeading],

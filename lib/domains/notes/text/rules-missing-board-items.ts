@@ -9,6 +9,7 @@ import {
 } from './rules.ts'
 import {
   findTopLevelSection,
+  findUntitledLine,
   hasHeading,
   makeTopicFinder,
   type SoughtTopic,
@@ -52,11 +53,17 @@ function insertBlock(lines: readonly string[], at: number, block: string): strin
   return lines.toSpliced(end, 0, ...(joins ? [] : ['']), ...block.split('\n'), ...(isTight ? [''] : []))
 }
 
-function withMissingTopic(lines: string[], topic: DraftTopic): string[] {
-  const [draft, left] = [buildNotesDraftMarkdown([topic]).trim(), findTopLevelSection(lines, 'notReached')]
-  if (topic.discussedOrder !== null)
-    return insertBlock(lines, (findTopLevelSection(lines, 'takeaway') ?? left)?.from ?? lines.length, draft)
-  return left ? insertBlock(lines, left.next, draft.replace(/^.*\n\n/, '')) : insertBlock(lines, lines.length, draft)
+function withMissingTopic(lines: string[], topic: SoughtTopic): string[] {
+  const wasReached = topic.discussedOrder !== null
+  const draft = buildNotesDraftMarkdown([topic]).trim()
+  const own = wasReached ? draft : draft.replace(/^.*\n\n/, '')
+
+  const untitled = findUntitledLine(lines, topic)
+  if (untitled !== undefined) return lines.toSpliced(untitled, 1, ...own.split('\n'))
+
+  const left = findTopLevelSection(lines, 'notReached')
+  if (wasReached) return insertBlock(lines, (findTopLevelSection(lines, 'takeaway') ?? left)?.from ?? lines.length, own)
+  return left ? insertBlock(lines, left.next, own) : insertBlock(lines, lines.length, draft)
 }
 
 /** @param lines - only those of one topic: its section, or its item under "Not reached" */

@@ -1,6 +1,7 @@
 import type { EventStatus } from '#domains/events/rules-status'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
+import { findPrivateDetails } from './rules-find-private-details.ts'
 
 /**
  * Checks that an event's notes may be started. Fails while its board is open, because notes started then would not be
@@ -24,7 +25,7 @@ export function waitsForBoard(start: Result<null>): boolean {
   return !start.ok && start.failure.code === 'board-running'
 }
 
-export type Confidentiality = { chathamHouse: boolean; privateNotes: boolean }
+export type Confidentiality = { chathamHouse: boolean; privateNotes: boolean; joinUrl?: string | null }
 
 /**
  * Checks that notes may be published; every way of publishing them calls this. If no organizer has reviewed the text,
@@ -40,5 +41,7 @@ export function checkMayPublishNotes(markdown: string, unreviewed?: readonly Con
     )
   if (unreviewed?.some(({ privateNotes }) => privateNotes))
     return review(t('This event’s board has private notes, so this text stays a draft. Review it, then publish it.'))
+  if (unreviewed?.some(({ joinUrl }) => joinUrl && findPrivateDetails(markdown, [joinUrl]).callLinks.length > 0))
+    return review(t('These notes have the event’s link to join, so they stay a draft. Remove it, then publish them.'))
   return ok(null)
 }

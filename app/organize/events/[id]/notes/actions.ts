@@ -1,6 +1,5 @@
 'use server'
 
-import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/_shared/run-form'
@@ -26,6 +25,7 @@ import {
 } from '#domains/notes/editing/commands'
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
 import { emailNotes, sendNotesEmailsNow } from '#domains/notes/editing/commands-emails'
+import { removeUnpublishableFromNotes } from '#domains/notes/editing/commands-remove-unpublishable'
 import type { TextRef } from '#domains/notes/editing/rules'
 import { getNotesForEditor } from '#domains/notes/queries'
 import { notesForm, notesIntent } from '#domains/notes/schema'
@@ -35,9 +35,9 @@ import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import { paths } from '#lib/paths'
-import { type Failure, fail, ok, type Result } from '#lib/result'
+import type { Failure } from '#lib/result'
 import { id, optionalBoolean } from '#lib/text/schemas'
-import { t, tLater } from '#lib/translation/t'
+import { tLater } from '#lib/translation/t'
 
 const eventIdForm = z.object({ eventId: id })
 const reviewForm = eventIdForm.extend({
@@ -84,7 +84,8 @@ export async function publishOrShare(_before: FormState, form: FormData): Promis
   if (!failure) return redirectAndResetForms(paths.organizeNotes(eventId), done[intent])
 
   // The page itself says that the notes have changed, since this form is gone if someone else has published meanwhile.
-  if (failure.kind === 'conflict') return redirectAndResetForms(paths.organizeNotes(eventId), failure.code)
+  if (failure.kind === 'conflict' || failure.code === 'private-text')
+    return redirectAndResetForms(paths.organizeNotes(eventId), failure.code)
   return { failure, values }
 }
 
@@ -103,31 +104,8 @@ async function trySaving(eventId: string, intent: keyof typeof commands, values:
   })
   if (!input.ok) return input.failure
 
-  const addsReaders = intent === 'publish' || intent === 'share'
-  const warned = addsReaders ? await checkQuotesWereShown(eventId, intent, values) : ok(null)
-  if (!warned.ok) return warned.failure
-
   const saved = await runAction((actor) => commands[intent](actor, eventId, input.value))
   return saved.ok ? null : saved.failure
-}
-
-/** Stops once, and shows the warning, if a quote was hidden, changed or taken back while the page was open. */
-async function checkQuotesWereShown(
-  eventId: string,
-  intent: 'publish' | 'share',
-  { warnedQuotes = '0' }: FormValues,
-): Promise<Result<null>> {
-  const saved = await getNotesForEditor(await currentActor(), eventId)
-  if (!saved.ok || saved.value.hiddenWords.length <= Number(warnedQuotes)) return ok(null)
-
-  refresh()
-  return fail(
-    'conflict',
-    'quote-withdrawn',
-    intent === 'share'
-      ? t('Not shared yet: something in these notes was just hidden, changed or taken back. See the warning above.')
-      : t('Not published yet: something in these notes was just hidden, changed or taken back. See the warning above.'),
-  )
 }
 
 /** The form, merged with what someone else has saved meanwhile. Null if the saved notes can't be read. */
@@ -156,6 +134,14 @@ export async function begin(_before: FormState, form: FormData): Promise<FormSta
   return runForm(form, eventIdForm, {
     command: (actor, { eventId }) => startNotes(actor, eventId),
     done: ({ eventId }) => redirect(paths.organizeNotes(eventId)),
+  })
+}
+
+/** Removes what keeps the notes from being shared or published. */
+export async function removeUnpublishable(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, eventIdForm, {
+    command: (actor, { eventId }) => removeUnpublishableFromNotes(actor, eventId),
+    done: ({ eventId }) => redirectAndResetForms(paths.organizeNotes(eventId), 'removed'),
   })
 }
 

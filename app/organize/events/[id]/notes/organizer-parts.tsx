@@ -8,6 +8,7 @@ import { NotesResult } from '#components/notes/review/notes-result.tsx'
 import { ReadersForm, type ReviewedNotes } from '#components/notes/review/readers-form.tsx'
 import { StopSharingForm } from '#components/notes/review/take-back.tsx'
 import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
+import { listOfUnpublishable } from '#domains/notes/view'
 import { getWhatFollows } from '#domains/organize/queries-what-to-plan'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
@@ -17,15 +18,15 @@ import type { NotesPageData, PageProp } from './load-started-notes.ts'
 
 // The parts of the review for organizers, who alone have `emails`. Every editor of published notes gets the recap.
 
-function reviewedOf({ event, notes, loaded }: NotesPageData): ReviewedNotes {
-  return { eventId: event.id, revision: String(notes.revision), warnedQuotes: String(loaded.hiddenWords.length) }
+function reviewedOf({ event, notes }: NotesPageData): ReviewedNotes {
+  return { eventId: event.id, revision: String(notes.revision) }
 }
 
 const urlOf = ({ loaded, event }: NotesPageData) => loaded.sharedUrl ?? env().siteUrl + paths.notes(event.slug)
 
 export function Decision({ page }: PageProp): ReactNode {
-  const { event, record, emails, isOver } = page
-  if (!emails || !record) return null
+  const { loaded, event, record, emails, isOver } = page
+  if (!emails || !record || listOfUnpublishable(loaded.unpublishable).length > 0) return null
 
   return (
     <div className="notes-decision">

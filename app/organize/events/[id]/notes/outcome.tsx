@@ -22,10 +22,7 @@ function refusalsOf({ isPublished }: NotesPageData): Map<string, string> {
 
   return new Map([
     ['edited-meanwhile', changed],
-    [
-      'quote-withdrawn',
-      t('Nothing was published or shared just now: something in these notes was hidden, changed or taken back.'),
-    ],
+    ['private-text', t('Nothing was published or shared just now: these notes have something that readers can’t get.')],
     ['readers-changed', readersChangedText()],
     ['unsaved', t('Nothing was published or sent. Save or discard your changes first.')],
   ])
@@ -38,6 +35,7 @@ function confirmationsOf({ membersOnly, record }: NotesPageData): Map<string, st
 
   return new Map([
     ['saved', t('Saved.')],
+    ['removed', t('Removed from the notes.')],
     ['sent', t('The emails are on their way.')],
     ['scheduled', t('The emails are scheduled.')],
     ['closed', t('The board is closed.')],

@@ -8,12 +8,13 @@ import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
 import { NotesNotStarted } from '#components/notes/notes-not-started.tsx'
 import { HiddenQuotesWarning } from '#components/notes/notes-warnings.tsx'
 import { OpenBoardNotice } from '#components/notes/open-board.tsx'
+import { UnpublishableNotice } from '#components/notes/unpublishable-notice.tsx'
 import { isPast } from '#domains/events/view'
 import { getNotesForEditor } from '#domains/notes/queries'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { begin, closeBoard } from './actions.ts'
+import { begin, closeBoard, removeUnpublishable } from './actions.ts'
 import { Editor } from './editor.tsx'
 import { loadStartedNotes } from './load-started-notes.ts'
 import { Outcome } from './outcome.tsx'
@@ -53,7 +54,13 @@ export default async function NotesPage({
         <Outcome key={String(query.at)} done={query.done} page={page} />
         <div className="notes-warnings">
           <OpenBoardNotice {...{ loaded, closeBoard }} isOver={page.isOver} />
-          <HiddenQuotesWarning quotes={loaded.hiddenWords} />
+          <UnpublishableNotice
+            eventId={event.id}
+            found={loaded.unpublishable}
+            isDraft={notes.visibility === 'draft'}
+            remove={page.mayEdit && !wantsEditor ? removeUnpublishable : undefined}
+          />
+          <HiddenQuotesWarning quotes={loaded.partlyQuoted} />
         </div>
         <ResetOnSave at={query.at}>
           {wantsEditor && page.mayEdit ? (

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "Notes" ADD COLUMN     "withdrawnHashes" TEXT[] DEFAULT ARRAY[]::TEXT[];
