@@ -35,7 +35,7 @@ const otherColumns: Record<string, string> = {
     timeboxEndsAt timeboxLeftMs clockStartedAt roundId tableCount otherTables`,
   Topic: 'boardId authorId anonymous hidden sealedInterest paperVotes paperReleased introducerId carriedOwn',
   Line: 'boardId authorId hidden removed ownerId',
-  Notes: 'takenBack takenIds sharedAt emailsWaitUntil',
+  Notes: 'takenBack withdrawnHashes takenIds sharedAt emailsWaitUntil',
   Resource: 'urlKey tagKeys mentionCount meetingCount lastMentionDay',
   Entry: 'words tagKeys mentionCount meetingCount lastMentionDay',
   Tag: 'key uses',
