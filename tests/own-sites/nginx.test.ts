@@ -1,7 +1,9 @@
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { type IncomingMessage, request as plainRequest } from 'node:http'
 import { connect as connectHttp2 } from 'node:http2'
 import { request } from 'node:https'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { tmpdir } from 'node:os'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { newId } from '#lib/ids'
 import { findNginx, type Nginx, startNginx } from '#tests/own-sites/support/nginx'
 import { asMultipart } from '#tests/support/mail/inbound'
@@ -10,7 +12,8 @@ import { needs } from '#tests/support/runner/needs'
 import { OwnSite } from '#tests/support/sites/own-site'
 
 type Answer = { status: number; headers: IncomingMessage['headers']; text: string }
-type Sent = { method?: string; headers?: Record<string, string>; body?: string; from?: string }
+type Proxy = { port: number; ca: string }
+type Sent = { method?: string; headers?: Record<string, string>; body?: string; from?: string; to?: Proxy }
 
 const program = await findNginx()
 const inboundSecret = 'a-secret-of-the-provider'
@@ -46,16 +49,10 @@ afterAll(async () => {
 /** Sends a request to nginx from a different address than nginx's own. */
 function open(
   path: string,
-  { method = 'GET', headers = {}, body, from = '127.0.0.2' }: Sent = {},
+  { method = 'GET', headers = {}, body, from = '127.0.0.2', to = { port: https, ca: nginx.certificate } }: Sent = {},
 ): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
-    const options = {
-      host: '127.0.0.1',
-      port: https,
-      localAddress: from,
-      ca: nginx.certificate,
-      agent: false as const,
-    }
+    const options = { host: '127.0.0.1', ...to, localAddress: from, agent: false as const }
     request({ ...options, path, method, headers }, resolve)
       .on('error', reject)
       .end(body)
@@ -136,6 +133,26 @@ describe('nginx with the example configuration', needs('nginx', program), () => 
       led.resume()
       expect([led.statusCode, led.headers.location]).toEqual([308, `https://127.0.0.1:${https}/events?when=past`])
     }
+  })
+
+  test('logs no secret link while the site is down, or nginx can’t write to its disk', async () => {
+    const folder = mkdtempSync(`${tmpdir()}/quorum-nginx-log-`)
+    const log = openSync(`${folder}/error.log`, 'w')
+    const ports = { http: await freePort(), https: await freePort(), sites: [await freePort()] }
+    const alone = await startNginx(program ?? '', ports, log)
+    onTestFinished(async () => {
+      await alone.stop()
+      closeSync(log)
+      rmSync(folder, { recursive: true })
+    })
+    const sent = { to: { port: ports.https, ca: alone.certificate }, headers: { referer: '/notes/tea?key=secretword' } }
+    const statusOf = async (more: Sent = {}) => (await ask('/rsvp/secretword', { ...sent, ...more })).status
+
+    await expect.poll(() => statusOf().catch(() => 0)).toBe(502)
+    rmSync(`${alone.folder}/temp`, { recursive: true })
+    expect(await statusOf({ method: 'POST', body: 'x'.repeat(20_000) })).toBe(500)
+
+    expect(readFileSync(`${folder}/error.log`, 'utf8')).not.toContain('secretword')
   })
 
   test('refuses bodies that are too large', async () => {

@@ -212,7 +212,7 @@ export function checkSecrets(world: World, person: Person, events: StoredEvent[]
   }
 }
 
-const aboutNotes = ['notes-drafted', 'event-thanks', 'notes-sent', 'notes-to-subscriber']
+const aboutNotes = ['notes-drafted', 'event-thanks', 'notes-sent', 'notes-to-subscriber', 'notes-link']
 
 function checkMail(world: World, person: Person, mail: Mail): void {
   const events = world.events.filter(({ id }) => mail.eventIds.includes(id))

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { publishNotes, saveNotes, shareNotes, stopSharingNotes, unpublishNotes } from '#domains/notes/editing/commands'
-import { emailNotes } from '#domains/notes/editing/commands-emails'
+import { emailNewLink, emailNotes } from '#domains/notes/editing/commands-emails'
 import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
 import { getNotes, getNotesForEditor } from '#domains/notes/queries'
 import { visitor } from '#lib/auth/actor'
@@ -50,6 +50,10 @@ const emailSubscribers = step(
   ({ world, event }) => emailNotes(world.organizer, event.id, { emailsSubscribers: true }),
 )
 
+const sendNewLink = step('The organizer emails the new link to the notes of EVENT', {}, ({ world, event }) =>
+  emailNewLink(world.organizer, event.id),
+)
+
 /** What the page showed on which Stop sharing was last pressed. That tab stays open. */
 const openTabs = new WeakMap<World, string>()
 
@@ -74,9 +78,9 @@ const publish = step('The organizer publishes the notes of EVENT from the review
   review(scene, 'published'),
 )
 
-const expectLink = (works: boolean) =>
-  stepAbout(guest, 'PERSON opens the link in the thank-you for EVENT', async ({ person, event }) => {
-    const key = /\?key=([\w.-]+)/.exec(person.inbox.find(({ kind }) => kind === 'event-thanks')?.text ?? '')?.[1]
+const expectLink = (works: boolean, mailKind = 'event-thanks') =>
+  stepAbout(guest, 'PERSON opens the emailed link to the notes of EVENT', async ({ person, event }) => {
+    const key = /\?key=([\w.-]+)/.exec(person.inbox.find(({ kind }) => kind === mailKind)?.text ?? '')?.[1]
     if (!key || ((await getNotes(visitor, event.slug, key)) !== null) !== works)
       throw new Breach('A shared link works until sharing stops, and again once the notes are published', `${key}`)
     return ok(null)
@@ -103,6 +107,9 @@ export const sharedNotesPlans: fc.Arbitrary<Plan> = fc.record({
           shareWithSubscribers,
           time.wait,
           expectLink(false),
+          sendNewLink,
+          sendNewLink,
+          expectLink(true, 'notes-link'),
           pressInOldTab,
           publish,
           pressInOldTab,

@@ -345,13 +345,24 @@ async function block() {
 
   await phone.getByRole('row', { name: email }).getByRole('link').click()
   await expect(button(phone, 'Block this person')).toBeInViewport()
+  await press(phone, 'Remove subscriber')
+  await press(phone.getByRole('alertdialog'), 'Remove')
+  await expectToRead(phone, 'They’re still a member.')
+
+  await phone.goto('/organize/people')
+  await phone.getByRole('row', { name: email }).getByRole('link').click()
+  await expect(button(phone, 'Remove subscriber')).toHaveCount(0)
+  await press(phone, 'Erase their data')
+  await expect(phone.getByLabel('Type their email address to confirm')).toBeVisible()
+  await press(phone, 'Back to this person')
   await press(phone, 'Block this person')
   await press(phone.getByRole('alertdialog'), 'Block')
 
   await expect(button(phone, 'Unblock this person')).toBeVisible()
   expect(await site.rows('SELECT email FROM "Person" WHERE "removedAt" IS NOT NULL')).toEqual([{ email }])
 
-  await phone.goto('/organize/people')
+  await phone.goto('/organize/people?q=max')
+  await expect(phone.getByRole('row', { name: email })).toContainText('Blocked')
   await openPageMenu(phone)
   await press(phone, 'Block someone who isn’t listed')
   await phone.getByLabel('Address to block').fill('kim@team.example.org')

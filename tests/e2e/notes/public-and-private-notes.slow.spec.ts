@@ -84,7 +84,7 @@ test('what an organizer edits out stays off the public board, and an action come
       expect(await (await page.request.get(address)).text(), address).toContain('Notes shared')
 
     await page.getByRole('button', { name: 'Stop sharing' }).click()
-    await expect(page.getByRole('alertdialog')).toContainText('no one who got this link is emailed the new one')
+    await expect(page.getByRole('alertdialog')).toContainText('you can email the new link')
     await page.getByRole('alertdialog').getByRole('button', { name: 'Stop sharing' }).click()
     await expect(page.getByText('The link no longer works.')).toBeVisible()
     expect((await outsider.request.get(link)).status()).toBe(404)

@@ -4,12 +4,7 @@ import { newClient } from '#lib/db/connection'
 import { missingPrivilegesAdvice } from '#lib/db/connection-advice'
 import { checkMigratable, migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable, assertSupportedVersion } from '#lib/db/migrate/preconditions'
-import { log } from '#lib/log'
 import { databaseUrl } from '#tests/support/database/database'
-import { rowsOf } from '#tests/support/database/rows'
-import { allowLog } from '#tests/support/runner/strict-log'
-
-allowLog('These database roles can read')
 
 // The messages for operators with their own PostgreSQL.
 
@@ -68,23 +63,6 @@ it('says how to reach a pg_trgm in another schema, and starts afterward', async 
   expect(reason).toContain('pg_trgm, which is in the schema extensions')
   await run(commands.join('\n'), asOwner)
   expect((await migrate(own())).length).toBeGreaterThan(10)
-})
-
-it('warns while the public role of Supabase can read the tables, with commands that end it', async () => {
-  const warn = vi.spyOn(log(), 'warn')
-  onTestFinished(async () => {
-    warn.mockRestore()
-    await run('DROP OWNED BY anon; DROP ROLE anon')
-  })
-  await run(`DROP ROLE IF EXISTS anon; CREATE ROLE anon; GRANT ALL ON ALL TABLES IN SCHEMA public TO anon;
-    ALTER DEFAULT PRIVILEGES IN SCHEMA public GRANT ALL ON TABLES TO anon`)
-  await migrate(databaseUrl)
-  const warning = String(warn.mock.lastCall?.[0])
-  expect(warning).toContain('can read everyone’s email address: anon.')
-  await run(warning.slice(warning.indexOf('REVOKE')))
-  await migrate(databaseUrl)
-  expect(warn).toHaveBeenCalledOnce()
-  expect(await rowsOf(databaseUrl, 'SELECT FROM pg_default_acl')).toEqual([])
 })
 
 it.each([

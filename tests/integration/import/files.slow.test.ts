@@ -237,6 +237,15 @@ it('keeps the call of a repeating event for the guests of all its dates', async 
   expect([await db().series.findMany(), await db().event.findMany()]).toMatchObject([[kept], [kept, kept, kept]])
 })
 
+it('publishes no date of a repeating event whose place is only a web address, also no later one', async () => {
+  const call = ['LOCATION:https://meet.example.org', 'DESCRIPTION:https://meet.example.org']
+  await run({ 'a.ics': calendarOf(['UID:a', `DTSTART:${stamp(3)}`, 'DURATION:PT1H', 'RRULE:FREQ=WEEKLY', ...call]) })
+  await db().series.updateMany({ data: { ahead: 5 } })
+  await createMissingEventsOfAllSeries()
+
+  expect((await db().event.findMany()).map(({ status }) => status)).toEqual(Array(5).fill('draft'))
+})
+
 describe('topics', () => {
   it('go on the next board, without an author, with their votes as earlier ones', async () => {
     await anEvent({ startsAt: fromNow(60 * day), endsAt: fromNow(61 * day) })

@@ -17,10 +17,11 @@ import { checkFormAddress, countMembers, mayJoin } from '#domains/people/person/
 import { getPeoplePage, getSignInRequest } from '#domains/people/queries'
 import {
   applySubscriptionLinkAction,
+  removeSubscriber,
   requestSubscription,
   withdrawSubscriptionRequest,
 } from '#domains/people/subscriptions/commands'
-import { deleteOwnAccount } from '#domains/privacy/commands'
+import { deleteOwnAccount, deletePersonAsOrganizer } from '#domains/privacy/commands'
 import { visitor } from '#lib/auth/actor'
 import { signInCodeFor } from '#lib/auth/sign-in-code'
 import { makeToken } from '#lib/auth/token'
@@ -186,6 +187,45 @@ describe('who may join', () => {
   })
 })
 
+describe('an imported member who has never signed in', () => {
+  const email = 'max@example.org'
+
+  async function imported() {
+    const olga = await aMember('Olga', 'organizer')
+    await closeSite()
+    valued(await addPerson(olga, { email, name: 'Max <b>李</b>', consent: 'agreed', ...add }))
+
+    return { olga, id: (await db().subscription.findUniqueOrThrow({ where: { email } })).id }
+  }
+
+  it('loses only their emails with Remove subscriber, and no import brings those back', async () => {
+    const { olga, id } = await imported()
+
+    for (const _twice of [1, 2]) valued(await removeSubscriber(olga, id))
+
+    expect(await db().auditEntry.count({ where: { act: 'subscriber-removed' } })).toBe(1)
+    expect((await addPerson(olga, { email, consent: 'agreed', ...add })).ok).toBe(false)
+    expect(await db().subscription.count({ where: { endedAt: null } })).toBe(0)
+    valued(await signInByLink({ token: await signInLinkOf(email), name: 'Max' }, 'a browser'))
+  })
+
+  it('is gone after Erase their data, and no import brings them back', async () => {
+    const { olga, id } = await imported()
+    const erase = (typed: string, actor = olga) =>
+      deletePersonAsOrganizer(actor, { personId: id, email: typed, words: false })
+    expect(codeOf(await erase(email, await aMember('Mia')))).toBe('organizers-only')
+    expect(codeOf(await erase(olga.email))).toBe('other-address')
+    expect([await admits(email), await db().person.count({ where: { email } })]).toEqual([true, 0])
+
+    valued(await erase(email))
+
+    await expectNoTraceOf(email)
+    expect(await admits(email)).toBe(false)
+    expect((await lastMailTo(email))?.subject).toContain('Your data is deleted')
+    expect((await addPerson(olga, { email, consent: 'agreed', ...add })).ok).toBe(false)
+  })
+})
+
 describe('a stranger', () => {
   it('gets the same page as a member, but no email, and can’t use the code', async () => {
     await closeSite()
@@ -327,6 +367,7 @@ it('asks who may join in every file that adds an address, unless only organizers
       'lib/domains/events/roles/volunteer-offers.ts',
       'lib/domains/import/people/store.ts',
       'lib/domains/people/manage/commands-make-organizer.ts',
+      'lib/domains/privacy/commands.ts',
       // Behind `resolveRsvpLink`, which asks.
       'lib/domains/events/rsvp/commands-confirm.ts',
       // For someone who has an account and isn't blocked.

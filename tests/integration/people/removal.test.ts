@@ -116,6 +116,17 @@ it('finds people by part of a name or address, in pages, with any characters', a
   expect(valued(await getPeople(olga, wish({ q: '%' }))).found).toBe(0)
 })
 
+it('finds blocked people in a search, and says that they are blocked', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  await aPerson('Maxine')
+  valued(await blockPerson(olga, (await aPerson('Maximilian')).id))
+  const found = async (change: object) =>
+    valued(await getPeople(olga, wish(change))).people.map(({ name, blocked }) => `${name} ${blocked}`)
+
+  expect(await found({ q: 'maxi' })).toEqual(['Maximilian true', 'Maxine false'])
+  expect(await found({})).toEqual(['Olga false', 'Maxine false'])
+})
+
 it('finds people by words in any order, without their accents, and after a typo', async () => {
   const olga = await aMember('Olga', 'organizer')
   const jose = await aPerson('José Łukasz O’Brien', { email: 'jl@example.org' })

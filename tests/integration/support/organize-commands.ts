@@ -54,7 +54,7 @@ import {
 } from '#domains/notes/editing/commands'
 import { runNotesAction } from '#domains/notes/editing/commands-api'
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
-import { emailNotes, sendNotesEmailsNow } from '#domains/notes/editing/commands-emails'
+import { emailNewLink, emailNotes, sendNotesEmailsNow } from '#domains/notes/editing/commands-emails'
 import { blockAddress, blockPerson, unblockPerson } from '#domains/organize/commands-block-person'
 import { addOrganizer, setRole } from '#domains/people/commands'
 import { saveReportNoteAndStatus } from '#domains/people/conduct-reports'
@@ -531,6 +531,14 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     await db().subscription.create({ data: { id: newId(), email: 'una@example.org', ...consent } })
     const run = (actor: Actor) => emailNotes(actor, id, { emailsSubscribers: true })
     return { run, act: 'notes-sent-to-subscribers', subjectId: id, again: 'ok' }
+  },
+  emailNewLink: async () => {
+    const { id } = await pastNotes()
+    const [email, sentAt] = ['una@example.org', new Date(Date.now() - 60_000)]
+    await db().notes.updateMany({ data: { fromBoard: false, sharedAt: new Date(Date.now() - 1_000) } })
+    await db().subscription.create({ data: { id: newId(), email, source: 'import', askedAt: sentAt, confirmedAt: sentAt } })
+    await db().notesRequest.create({ data: { id: newId(), eventId: id, email, byOrganizer: true, sentAt } })
+    return { run: (actor) => emailNewLink(actor, id), act: 'notes-link-sent', subjectId: id, again: 'ok' }
   },
   sendNotesEmailsNow: async () => {
     const { id } = await pastNotes('published')

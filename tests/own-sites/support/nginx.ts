@@ -7,7 +7,7 @@ import { installWithApt } from '#tests/commands/testing/debian'
 import { makeCertificate } from '#tests/support/network/certificate'
 
 /** A running nginx with the example configuration of lib/cli/deploy. */
-export type Nginx = { certificate: string; stop(): Promise<void> }
+export type Nginx = { certificate: string; folder: string; stop(): Promise<void> }
 
 /** Finds nginx, and installs it if needed and possible. Null if unavailable. */
 export async function findNginx(): Promise<string | null> {
@@ -36,7 +36,7 @@ export async function startNginx(program: string, ports: Ports, log?: number): P
   const child = spawn(program, ['-p', folder, '-c', join(folder, 'nginx.conf'), '-e', 'stderr'], {
     stdio: ['ignore', 'ignore', log ?? 'inherit'],
   })
-  return { certificate: cert, stop: () => stop(child, folder) }
+  return { certificate: cert, folder, stop: () => stop(child, folder) }
 }
 
 /** Throws if a replacement does not match: the example has changed, and the test would no longer cover it. */

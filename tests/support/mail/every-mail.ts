@@ -109,6 +109,21 @@ async function addedSubscriber(scene: Scene): Promise<Due<'notes-to-subscriber'>
   return [{ to, payload: { requestId } }]
 }
 
+async function newLink(scene: Scene): Promise<Due<'notes-link'>[]> {
+  const [{ id: eventId }, now] = [await meeting(scene.site), new Date()]
+  const text = { markdown: 'Notes.', tree: { type: 'root', children: [] } }
+  await insert(scene.site, 'Notes', { eventId, ...text, sharedAt: now })
+  const { to } = await guest(scene, { id: eventId }, { thankedAt: now })
+  const { to: reader } = await subscription(scene)
+  await insert(scene.site, 'NotesRequest', { id: randomUUID(), eventId, email: reader, byOrganizer: true, sentAt: now })
+
+  const payload = { eventId, sharedAt: now.toISOString() }
+  return [
+    { to, payload, variant: 'to-guest' },
+    { to: reader, payload, variant: 'to-subscriber' },
+  ]
+}
+
 async function message(scene: Scene): Promise<Due<'guest-message'>[]> {
   const { site, world } = scene
   const [messageId, now] = [randomUUID(), new Date()]
@@ -246,6 +261,7 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
   'notes-request': notesRequest,
   'notes-sent': notesRequest,
   'notes-to-subscriber': addedSubscriber,
+  'notes-link': newLink,
   'guest-message': message,
   'event-announced': async (scene) => {
     const { to, subscriptionId } = await subscription(scene)

@@ -233,6 +233,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     send: ({ noted: { id } }) => ({ eventId: id }),
   },
+  'organize/events/[id]/notes/actions.ts sendNewLink': {
+    cells: organizersOnly,
+    send: ({ noted: { id } }) => ({ eventId: id }),
+  },
   'organize/events/[id]/notes/actions.ts publishOrShare': {
     cells: writers.replace('done done', 'organizers-only done'),
     send: ({ event: { id } }) => ({ eventId: id, revision: '0', intent: 'share' }),

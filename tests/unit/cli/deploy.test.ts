@@ -61,6 +61,7 @@ it('nginx logs no addresses, since many are secret links', () => {
   const blocks = readFileSync(resolve(folder, 'nginx.conf'), 'utf8').match(/^server \{.*?^\}/gms) ?? []
 
   expect(blocks.map((block) => /^ {4}access_log off;$/m.test(block))).toEqual([true, true])
+  expect(blocks.map((block) => /^ {4}error_log \/dev\/null emerg;$/m.test(block))).toEqual([true, true])
 })
 
 it('the units run existing commands, and the timer has a service', () => {

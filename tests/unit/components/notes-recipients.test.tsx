@@ -15,6 +15,8 @@ const nothing = {
   offer: null,
   sent: 0,
   held: 0,
+  withOldLink: 0,
+  dueNewLink: 0,
   forecast: null,
   asksForLimit: false,
 }
@@ -87,7 +89,7 @@ describe('shared or published notes', () => {
         emails={emails}
         timing={{ ...timing, ...change }}
         membersOnly
-        actions={{ sendNow: action, email: action }}
+        actions={{ sendNow: action, email: action, newLink: action }}
       />,
     )
       .replace(/<script.*?<\/script>|<[^>]+>/gs, ' ')
@@ -99,6 +101,11 @@ describe('shared or published notes', () => {
     [{ guests: 2, others: 1, ...waiting }, 'We’ll email the notes to 3 people at 09:30 UTC. Send now'],
     [{ guests: 2, isQueued: true }, 'The emails are on their way.'],
     [{ sent: 5, held: 2 }, 'Emailed to 5 people. 2 emails are waiting because of the daily limit.'],
+    [
+      { sent: 1, withOldLink: 6, dueNewLink: 5 },
+      'Emailed to 1 person. 6 people were emailed an earlier link, which no longer works. Email the new link to 5 people',
+    ],
+    [{ withOldLink: 1 }, '1 person was emailed an earlier link, which no longer works.'],
     [{ others: 2 }, 'Email the notes to 2 people'],
     [
       { sent: 1, offer: { count: 2, ifPublished: 2 } },
