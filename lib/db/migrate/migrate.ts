@@ -3,12 +3,8 @@ import { Logger, runMigrations } from 'graphile-worker'
 import type { Client } from 'pg'
 import { newClient, newPool, readServerDefaultTimeZone } from '#lib/db/connection'
 import { DatabaseError } from '#lib/db/errors'
-import {
-  assertCanMigrateFrom,
-  assertNoTransactionPooler,
-  assertPrivileges,
-  warnIfSupabaseExposesTables,
-} from './preconditions.ts'
+import { closeTablesToPublicRoles } from './close-to-public-roles.ts'
+import { assertCanMigrateFrom, assertNoTransactionPooler, assertPrivileges } from './preconditions.ts'
 import { assertHasRequiredMigration, assertNoOlderReleaseRuns, recordRequiredMigration } from './previous-release.ts'
 import { migrationNames, readMigrationSql } from './read-migration-files.ts'
 
@@ -39,7 +35,8 @@ export async function migrate(
     }
     const applied = pending.length > 0 ? await applyMigrations(databaseUrl) : []
     await explainPermissionErrors(client, () => migrateJobQueueTables(databaseUrl))
-    await warnIfSupabaseExposesTables(client)
+    const scripts = await Promise.all((await migrationNames()).map(readMigrationSql))
+    await explainPermissionErrors(client, () => closeTablesToPublicRoles(client, scripts.join('\n')))
     return applied
   })
 }
@@ -140,8 +137,12 @@ async function applyMigration(client: Client, name: string, script: string): Pro
       [name, hash('sha256', script)],
     )
     await recordRequiredMigration(client)
+    // Before the commit, so that a new table is never open, not even while a restore fills it.
+    await closeTablesToPublicRoles(client, script)
     await client.query('COMMIT')
   } catch (error) {
+    if (error instanceof DatabaseError) throw error
+
     const { message, detail, hint } = error as Error & { detail?: string; hint?: string }
     const details = [message, detail, hint].filter(Boolean).join('\n  ')
     throw new DatabaseError(

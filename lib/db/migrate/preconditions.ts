@@ -3,7 +3,6 @@ import type { Client } from 'pg'
 import { newClient } from '#lib/db/connection'
 import { explainConnectionFailure, missingPrivilegesAdvice, type RolePrivileges } from '#lib/db/connection-advice'
 import { DatabaseError } from '#lib/db/errors'
-import { log } from '#lib/log'
 
 /** The oldest major version that we support: the search needs `normalize()`. */
 const oldestMajorVersion = 13
@@ -136,20 +135,5 @@ async function assertPgTrgmOnSearchPath(client: Client): Promise<void> {
     `The role ${role} can’t find pg_trgm, which is in the schema ${schema}. Run this in ${database}, as a superuser:\n` +
       `  GRANT USAGE ON SCHEMA ${schema} TO ${role};\n` +
       `  ALTER ROLE ${role} IN DATABASE ${database} SET search_path = public, ${schema};`,
-  )
-}
-
-/** Warns if the roles of Supabase's Data API can read our tables. That API serves them over HTTP. */
-export async function warnIfSupabaseExposesTables(client: Client): Promise<void> {
-  const { rows } = await client.query<{ roles: string | null }>(
-    `SELECT string_agg(rolname, ', ' ORDER BY rolname) AS roles FROM pg_roles
-      WHERE rolname IN ('anon', 'authenticated') AND has_table_privilege(oid, 'public."Person"', 'SELECT')`,
-  )
-  const roles = rows[0]?.roles
-  if (!roles) return
-  log().warn(
-    `These database roles can read everyone’s email address: ${roles}. On Supabase, anyone with the public key can use them. ` +
-      `Run this as the site’s role: REVOKE ALL ON ALL TABLES IN SCHEMA public FROM ${roles}; ` +
-      `ALTER DEFAULT PRIVILEGES IN SCHEMA public REVOKE ALL ON TABLES FROM ${roles};`,
   )
 }
