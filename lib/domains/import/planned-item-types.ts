@@ -60,6 +60,8 @@ export type EventDetails = {
   /** Whether the event is in person, online or hybrid. It is undefined if the file doesn't say. */
   mode?: EventMode | undefined
   place?: string | undefined
+  /** The web addresses that the file gives instead of a place. */
+  placeUrls?: string[] | undefined
   joinUrl?: string | undefined
   joinDetails?: string | undefined
 }
@@ -94,7 +96,7 @@ export type PlannedEvent = Planned<'event'> &
 
 /** An ongoing series. Its past dates and the next few are imported as separate events. */
 export type PlannedSeries = Planned<'series'> &
-  EventDetails & { pattern: Pattern; from: string; startTime: string; endTime: string; skipped: string[] }
+  EventDetails & { pattern: Pattern; from: string; startTime: string; endTime: string; skipped: string[]; status?: 'draft' }
 
 export type PlannedResource = Planned<'resource'> & {
   /** The kind of resource, such as a book. If it is missing, the kind is guessed from the URL. */

@@ -1,4 +1,5 @@
 import type ical from 'ical.js'
+import { isKnownPublicSite } from '#domains/import/calls/classify-video-call-url'
 import { locationOf } from '#domains/import/calls/event-location'
 import { formatLongDate } from '#domains/import/find-dates-and-times'
 import { fieldToSiteMarkdown } from '#domains/import/markdown/to-site-markdown'
@@ -48,6 +49,7 @@ export function makeEventBuilder(
   if (!where.place && !where.joinUrl && (address || event.hasProperty('geo'))) {
     where.mode = 'in-person'
     where.place = /event page/i.test(address ?? '') ? undefined : address?.replaceAll('\n', ', ')
+    if (where.place) where.placeUrls = where.placeUrls?.filter((url) => !isKnownPublicSite(url))
   }
   const page = [propertyText(event, 'url'), findUrls(location).find(({ typed }) => typed.startsWith('http'))?.url].find(
     (url) => url?.startsWith('http') && url !== where.joinUrl && !where.joinDetails?.includes(url),

@@ -29,6 +29,9 @@ export function classifyUrl(written: string): UrlKind {
   return 'unknown'
 }
 
+/** Whether an address is at a site that holds no calls, such as Luma or YouTube. */
+export const isKnownPublicSite = (url: string): boolean => publicHost.test(URL.parse(url)?.hostname ?? '')
+
 const redirectUrl = /^https?:\/\/(?:(?:www\.)?google\.[a-z.]+\/url\?|[\w.-]+\.safelinks\.protection\.|urldefense\.)/i
 
 const urlInParametersOf = (url: string) =>

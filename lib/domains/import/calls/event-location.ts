@@ -2,6 +2,7 @@ import type { EventMode } from '#domains/events/schema'
 import type { EventDetails } from '#domains/import/planned-item-types'
 import { findUrls } from '#lib/markdown/urls'
 import { classifyUrl } from './classify-video-call-url.ts'
+import { placeUrlsIn } from './place-is-address.ts'
 
 const online = /\b(?:virtual|online|remote|zoom|google meet|microsoft teams|jitsi|discord|webinar)\b/i
 const inPerson = /\b(?:in[ -]person|live meet|on-?site|offline|irl)\b/i
@@ -33,7 +34,8 @@ export function locationOf(
   const isCall = written ? online.test(written) && written.length < 30 : addresses.length > 0 && !/map/.test(location)
   const place = isCall || !written ? undefined : written
   const joinDetails = [...calls, conference].filter((url) => url && url !== joinUrl).join('\n') || undefined
-  if (!place) return { summary, joinUrl, joinDetails, mode: joinUrl || isCall ? 'online' : eventModeIn(title) }
+  const details = { summary, joinUrl, joinDetails, placeUrls: placeUrlsIn(location, isCall) }
+  if (!place) return { ...details, mode: joinUrl || isCall ? 'online' : eventModeIn(title) }
   const mode = joinUrl || eventModeIn(title) === 'hybrid' ? 'hybrid' : 'in-person'
-  return { summary, place, joinUrl, joinDetails, mode }
+  return { ...details, place, mode }
 }

@@ -1,4 +1,5 @@
 import { extractCallDetails } from '#domains/import/calls/extract-video-call-details'
+import { makeDraftsIfPlaceIsAddress } from '#domains/import/calls/place-is-address'
 import { unpublishPrivateItems } from '#domains/import/markdown/keep-private-files-unpublished'
 import type {
   ExportRow,
@@ -40,6 +41,7 @@ export async function decideItemsToImport(
   const wanted = all.filter((item) => !isSkipped(item))
   const secrets = new Set(rooms.map(({ url }) => url)).difference(new Set(options.publicUrls))
   await extractCallDetails(wanted, { now, mode: options.mode, secrets }, problems)
+  makeDraftsIfPlaceIsAddress(wanted, problems)
   const leftOut = unpublishPrivateItems(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
   assignUniqueTitles(all.filter((item) => item.kind === 'entry'))
   const events = all.filter((item) => item.kind === 'event')

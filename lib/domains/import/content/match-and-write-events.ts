@@ -140,7 +140,7 @@ async function writeSeries({ tx, draft }: WriteContext, series: PlannedSeries, l
     inviteDays: null,
     ...mergeSettings({ mode, joinDetails }),
     ...placeAndLinkOf(series),
-    publishes: !draft && (mode === 'online' || place !== null),
+    publishes: !draft && !series.status && (mode === 'online' || place !== null),
   })
   await setSkippedDates(tx, id, [...series.skipped, ...leftOut])
   return id
