@@ -49,6 +49,7 @@ const successMessages = perLanguage(() => ({
   'subscriber-added': t('Added. They’ll get your next invitation.'),
   'subscriber-asked': t('We’re emailing them. They join when they confirm.'),
   'subscriber-removed': t('Removed. We keep nothing about them as a subscriber.'),
+  'subscription-ended': t('They get no more emails about new events. They’re still a member.'),
   'mails-tried': t('We’re trying the waiting emails now. Reload this page in a moment to see how it went.'),
   'mails-resent': t('We’re sending the failed emails again.'),
   'reminder-switched': t('Saved. It applies to all events from now on.'),

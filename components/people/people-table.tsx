@@ -83,7 +83,8 @@ export function PeopleTable({ people, caption, listQuery, self, zone }: Props): 
   )
 }
 
-function Role({ person: { role, subscribed } }: { person: ListedPerson }): ReactNode {
+function Role({ person: { role, subscribed, blocked } }: { person: ListedPerson }): ReactNode {
+  if (blocked) return <Badge tone="no">{tIn('one person', 'Blocked')}</Badge>
   if (role === 'organizer') return <Badge>{t('Organizer')}</Badge>
   if (role === 'subscriber' && !subscribed) return <span className="text-muted">{t('Former subscriber')}</span>
 

@@ -7,11 +7,11 @@ import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { type Subscriber, subscriptionOriginLabel } from '#domains/people/subscriptions/view'
 import { t, tIn } from '#lib/translation/t'
 
-type Props = { subscriber: Subscriber; zone: string; remove: FormAction }
+type Props = { subscriber: Subscriber; zone: string; membersOnly: boolean; remove: FormAction }
 
-/** A subscription with its proof of consent, and the button that deletes it. */
-export function SubscriptionDetails({ subscriber, zone, remove }: Props): ReactNode {
-  const { id, email, source, importedFrom, confirmedAt, confirmedFrom, endedAt, undeliverable } = subscriber
+/** A subscription with its proof of consent, and the button that removes it. */
+export function SubscriptionDetails({ subscriber, zone, membersOnly, remove }: Props): ReactNode {
+  const { source, importedFrom, confirmedAt, confirmedFrom, endedAt, undeliverable } = subscriber
   const proof = [
     { label: t('Subscribed'), value: <Timestamp at={confirmedAt} zone={zone} /> },
     {
@@ -27,23 +27,31 @@ export function SubscriptionDetails({ subscriber, zone, remove }: Props): ReactN
     : []
   // A guest who opts out without ever subscribing is stored as a subscription with equal start and end times.
   const neverSubscribed = endedAt?.getTime() === confirmedAt.getTime()
+  // A site for members only would just end the subscription. One that a bounce has paused could still resume.
+  const mayRemove = !membersOnly || !endedAt || undeliverable
+
   return (
     <>
       <LabeledDetailsList items={neverSubscribed ? end : [...end, ...proof]} />
-      <SingleButtonForm action={remove} fields={{ id }} className="mt-5 grid justify-items-start gap-2 wrap-anywhere">
-        <ConfirmButton
-          variant="secondary"
-          question={t('Remove this subscriber?')}
-          text={t(
-            'This deletes the subscription of {email} and the record that they agreed. They get no emails about new events unless they sign up again.',
-            { email },
-          )}
-          yes={t('Remove')}
-        >
-          {t('Remove subscriber')}
-        </ConfirmButton>
-      </SingleButtonForm>
+      {mayRemove ? <RemoveForm {...{ subscriber, membersOnly, remove }} /> : null}
     </>
+  )
+}
+
+function RemoveForm({ subscriber: { id, email }, membersOnly, remove }: Omit<Props, 'zone'>): ReactNode {
+  const text = membersOnly
+    ? t('{email} gets no emails about new events unless they sign up again. They stay a member, and can sign in.', { email })
+    : t(
+        'This deletes the subscription of {email} and the record that they agreed. They get no emails about new events unless they sign up again.',
+        { email },
+      )
+
+  return (
+    <SingleButtonForm action={remove} fields={{ id }} className="mt-5 grid justify-items-start gap-2 wrap-anywhere">
+      <ConfirmButton variant="secondary" question={t('Remove this subscriber?')} text={text} yes={t('Remove')}>
+        {t('Remove subscriber')}
+      </ConfirmButton>
+    </SingleButtonForm>
   )
 }
 

@@ -12,7 +12,8 @@ import { enqueueMail } from '#domains/mail/outbox'
 import { removeOwnerNames } from '#domains/notes/editing/commands-keep-private'
 import { isUntouchedDraft } from '#domains/notes/store'
 import { noSuchPerson } from '#domains/people/person/rules'
-import { lockOrganizers, lockPerson } from '#domains/people/person/store'
+import { lockOrCreateAccount, lockOrganizers, lockPerson } from '#domains/people/person/store'
+import { findSubscription } from '#domains/people/subscriptions/store'
 import { lockSite } from '#domains/site/store'
 import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -26,6 +27,7 @@ import { isRecentSignIn, recentSignInRequiredError } from './rules.ts'
 import * as store from './store-delete-person.ts'
 
 const wrongAddress = (message: string) => fail('invalid', 'other-address', message, { fields: { email: [message] } })
+const notTheirAddress = () => wrongAddress(t('That’s not their email address. Type the one shown above.'))
 const stillOrganizer = (message: string) => fail('conflict', 'still-organizer', message)
 
 /**
@@ -50,25 +52,41 @@ export async function deleteOwnAccount(actor: Actor, input: { email: string; wor
   return deletePerson(actor.id, input.words, checkAllowed, visitor)
 }
 
-/** Lets an organizer delete a person who asked for it. The audit log records which organizer did it. */
+/**
+ * Lets an organizer delete a person who asked for it. The audit log records which organizer did it.
+ * @param input.personId - the id of their account, or of their subscription
+ */
 export async function deletePersonAsOrganizer(
   actor: Actor,
   input: { personId: string; email: string; words: boolean },
 ): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can erase someone’s data.'))
-  if (input.personId === actor.id)
+
+  const account = await transaction((tx) => accountIdToDelete(tx, input))
+  if (!account.ok) return account
+
+  const personId = account.value
+  if (personId === actor.id)
     return fail('conflict', 'not-yourself', t('To delete your own account, go to your settings.'))
   const checkAllowed = async (tx: Tx): Promise<Result<Person>> => {
     const organizers = await lockOrganizers(tx)
     if (!organizers.includes(actor.id)) return organizersOnly(t('Only organizers can erase someone’s data.'))
-    const person = await store.lockForDeletion(tx, input.personId)
+    const person = await store.lockForDeletion(tx, personId)
     if (!person) return noSuchPerson()
     if (person.role === 'organizer') return stillOrganizer(t('They’re an organizer. Make them a member first.'))
-    if (person.email !== input.email)
-      return wrongAddress(t('That’s not their email address. Type the one shown above.'))
+    if (person.email !== input.email) return notTheirAddress()
     return ok(person)
   }
-  return deletePerson(input.personId, input.words, checkAllowed, actor)
+  return deletePerson(personId, input.words, checkAllowed, actor)
+}
+
+/** A subscriber without an account gets one first, so that everyone is deleted in one way, and imports skip them afterward. */
+async function accountIdToDelete(tx: Tx, input: { personId: string; email: string }): Promise<Result<string>> {
+  const subscription = await findSubscription(input.personId, tx)
+  if (!subscription) return ok(input.personId)
+  if (subscription.email !== input.email) return notTheirAddress()
+
+  return ok((await lockOrCreateAccount(tx, subscription.email)).id)
 }
 
 /**

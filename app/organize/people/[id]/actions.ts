@@ -16,6 +16,7 @@ import { getPersonDetails } from '#domains/people/queries'
 import { removeSubscriber } from '#domains/people/subscriptions/commands'
 import { subscriberIdBody } from '#domains/people/subscriptions/schema'
 import { getSite } from '#domains/site/queries'
+import { isSiteClosed } from '#lib/auth/site-access'
 import { currentActor } from '#lib/http/current-request'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
@@ -105,11 +106,10 @@ export async function remove(_before: FormState, form: FormData): Promise<FormSt
   })
 }
 
-/** Deletes a subscriber, with their proof of consent. */
 export async function removeSubscription(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, subscriberIdBody, {
     command: (actor, { id }) => removeSubscriber(actor, id),
-    done: () => redirectWithConfirmation(paths.organizeSubscribers(), 'subscriber-removed'),
+    done: async () => redirectWithConfirmation(paths.organizeSubscribers(), (await isSiteClosed()) ? 'subscription-ended' : 'subscriber-removed'),
   })
 }
 

@@ -100,7 +100,7 @@ export default async function PersonPage({
       {isMembersOnly(site) ? blockSection : null}
       <Section title={t('Invitations')}>
         {subscriber ? (
-          <SubscriptionDetails subscriber={subscriber} zone={zone} remove={removeSubscription} />
+          <SubscriptionDetails subscriber={subscriber} zone={zone} membersOnly={isMembersOnly(site)} remove={removeSubscription} />
         ) : (
           <p className="text-muted">{t('They aren’t subscribed.')}</p>
         )}
@@ -149,7 +149,23 @@ export default async function PersonPage({
           deletesNext={then === 'delete'}
         />
       ) : null}
+      {actor.id === id ? null : <EraseSection id={id} />}
     </OrganizePage>
+  )
+}
+
+function EraseSection({ id }: { id: string }): ReactNode {
+  return (
+    <Section title={t('Erase their data')}>
+      <p className="mb-4 max-w-[34rem]">
+        {t(
+          'If they ask you to delete their data, you can do it for them. If they come back, they start as a new member.',
+        )}
+      </p>
+      <ButtonLink href={paths.organizeErase(id)} variant="secondary">
+        {t('Erase their data')}
+      </ButtonLink>
+    </Section>
   )
 }
 
@@ -202,18 +218,6 @@ async function AccountForms({
         </Section>
       )}
       {blockSection}
-      {actor.id === id ? null : (
-        <Section title={t('Erase their data')}>
-          <p className="mb-4 max-w-[34rem]">
-            {t(
-              'If they ask you to delete their data, you can do it for them. If they come back, they start as a new member.',
-            )}
-          </p>
-          <ButtonLink href={paths.organizeErase(id)} variant="secondary">
-            {t('Erase their data')}
-          </ButtonLink>
-        </Section>
-      )}
     </>
   )
 }

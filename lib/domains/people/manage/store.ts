@@ -63,11 +63,11 @@ async function countPeopleByFilter(): Promise<PeoplePage['counts']> {
 
 /**
  * A page of people whose name, email address or tags contain the search words. If no one matches, returns people with
- * similar names. During a search, the filter `everybody` includes former subscribers on any site.
+ * similar names. During a search, the filter `everybody` includes blocked people, and former subscribers on any site.
  */
 export async function searchPeople(query: PeopleQuery, visitCounts: Prisma.Sql): Promise<PeoplePage> {
   const { search, show } = query
-  const among = search && show === 'everybody' ? Prisma.sql`p."removedAt" IS NULL` : filterConditions[show]
+  const among = search && show === 'everybody' ? Prisma.sql`true` : filterConditions[show]
   const read = (matches: Prisma.Sql) => readPeoplePage(Prisma.sql`${among} AND ${matches}`, query, visitCounts)
   const [exact, counts, unconfirmed] = await Promise.all([
     read(personMatchesSql(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)),
@@ -99,7 +99,7 @@ async function readPeoplePage(
   const people = await db().$queryRaw<(ListedPerson & { found: number })[]>`
     WITH matches AS (
       SELECT "id", "name", "email", "role", ${since} AS "since", "nameHidden", "tags", "subscribed", "source", "importedFrom",
-             "undeliverable" FROM ${allPeopleSql} WHERE ${condition}),
+             "undeliverable", "removedAt" IS NOT NULL AS "blocked" FROM ${allPeopleSql} WHERE ${condition}),
     total AS (SELECT count(*)::int AS "found" FROM matches),
     page AS (SELECT matches.* FROM matches ${allVisits} ORDER BY ${order}
       LIMIT ${pageSize} OFFSET (SELECT least(${wanted - 1}::bigint, ("found" - 1) / ${pageSize}::int) * ${pageSize}::int FROM total))

@@ -26,6 +26,7 @@ export type ManagedPerson = {
 export type ListedPerson = Omit<ManagedPerson, 'role' | 'removedAt' | 'createdAt' | 'hasSignedIn'> & {
   role: ManagedPerson['role'] | 'subscriber'
   subscribed: boolean
+  blocked: boolean
   /** When the person joined. In a list of subscriptions, when their subscription began or ended. */
   since: Date
   /** How many past events they are known to have attended. */

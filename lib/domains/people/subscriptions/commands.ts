@@ -6,6 +6,7 @@ import { lockExistingPerson, lockPerson } from '#domains/people/person/store'
 import { recordConfirmedRequests } from '#domains/site/unconfirmed-requests'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
+import { isSiteClosed } from '#lib/auth/site-access'
 import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
@@ -159,12 +160,22 @@ export async function setOwnSubscription(
   })
 }
 
-/** Unsubscribes someone, and deletes their email address and the proof of consent. Idempotent. */
+/**
+ * Unsubscribes someone, and deletes their email address and the proof of consent. A site for members only keeps both, since
+ * the subscription may be all that lets them sign in. Idempotent.
+ */
 export async function removeSubscriber(actor: Actor, id: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can remove subscribers.'))
+
   return transaction(async (tx) => {
-    if (await store.deleteSubscription(tx, id))
-      await recordAuditEntry(tx, actor, { act: 'subscriber-removed', subject: 'person' })
+    const email = (await tx.subscription.findUnique({ where: { id } }))?.email
+    if (!email) return ok(null)
+
+    const hasEndedNow = await store.endSubscriptionOf(tx, email, await readDatabaseTime(tx))
+    const deletes = !(await isSiteClosed(tx))
+    if (deletes) await store.deleteSubscriptionsOf(tx, [email])
+
+    if (hasEndedNow || deletes) await recordAuditEntry(tx, actor, { act: 'subscriber-removed', subject: 'person' })
     return ok(null)
   })
 }

@@ -93,12 +93,13 @@ export async function restoreSubscription(tx: Tx, id: string): Promise<void> {
   await tx.subscription.update({ where: { id }, data: { endedAt: null, wasRegularOf: [] } })
 }
 
-/** Ends an email address's subscription, even one that a bounce has paused, so that it can't resume. Idempotent. */
-export async function endSubscriptionOf(tx: Tx, email: string, now: Date): Promise<void> {
-  await tx.subscription.updateMany({
+/** Ends an email address's subscription, even one that a bounce has paused, so that it can't resume. False if it had ended. */
+export async function endSubscriptionOf(tx: Tx, email: string, now: Date): Promise<boolean> {
+  const { count } = await tx.subscription.updateMany({
     where: { email, OR: [{ endedAt: null }, { undeliverable: true }] },
     data: { endedAt: now, undeliverable: false },
   })
+  return count > 0
 }
 
 /** Records that an email address wants no emails about future events, whether or not it has subscribed. Idempotent. */
@@ -119,13 +120,6 @@ export async function findUnsubscribedAt(tx: Tx, email: string): Promise<Date | 
 export async function hasUnsubscribed(tx: Tx, email: string): Promise<boolean> {
   const [row] = await tx.$queryRaw<{ has: boolean }[]>`SELECT has_unsubscribed(${email}) AS "has"`
   return row?.has === true
-}
-
-/** Deletes a subscription with its proof of consent. Returns whether there was one. */
-export async function deleteSubscription(tx: Tx, id: string): Promise<boolean> {
-  const found = await tx.subscription.findUnique({ where: { id }, select: { email: true } })
-  if (found) await deleteSubscriptionsOf(tx, [found.email])
-  return found !== null
 }
 
 /** Deletes the subscriptions, requests and invitations of these email addresses. Subscribers count as unsubscribed afterward. Idempotent. */

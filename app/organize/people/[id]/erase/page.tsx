@@ -7,9 +7,10 @@ import { PageHeader } from '#components/layout/page.tsx'
 import { ErasePersonForm } from '#components/organize/erase-person-form.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import type { ManagedPerson } from '#domains/people/manage/view'
-import { getPersonDetails } from '#domains/people/queries'
+import { getAccountAndSubscription, getPersonDetails } from '#domains/people/queries'
+import type { Actor } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
+import { ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { forget } from './actions.ts'
 
@@ -18,7 +19,7 @@ export const generateMetadata = (): Metadata => ({ title: t('Organize: erase dat
 export default async function ErasePage({ params }: PageProps<'/organize/people/[id]/erase'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeErase(id))
-  const person = await getPersonDetails(actor, id)
+  const person = await getPersonToErase(actor, id)
   if (!person.ok) return refusedPage(person.failure)
   const { name, email } = person.value
   return (
@@ -28,7 +29,7 @@ export default async function ErasePage({ params }: PageProps<'/organize/people/
         title={name || t('No name yet')}
         lead={<span className="wrap-anywhere">{email}</span>}
       />
-      <EraseFormOrFirstStep person={person.value} isSelf={actor.id === id} />
+      <EraseFormOrFirstStep person={person.value} isSelf={actor.id === person.value.id} />
       <p className="mt-10">
         <ButtonLink href={paths.organizePerson(id)} variant="secondary" size="small">
           {t('Back to this person')}
@@ -38,7 +39,18 @@ export default async function ErasePage({ params }: PageProps<'/organize/people/
   )
 }
 
-function EraseFormOrFirstStep({ person, isSelf }: { person: ManagedPerson; isSelf: boolean }): ReactNode {
+type PersonToErase = { id: string; name: string | null; email: string; role?: 'member' | 'organizer' }
+
+/** A subscriber without an account has no role. */
+async function getPersonToErase(actor: Actor, id: string): Promise<Result<PersonToErase>> {
+  const found = await getAccountAndSubscription(actor, id)
+  if (!found.ok) return found
+
+  const { accountId, subscriber } = found.value
+  return accountId === null ? ok(subscriber) : getPersonDetails(actor, accountId)
+}
+
+function EraseFormOrFirstStep({ person, isSelf }: { person: PersonToErase; isSelf: boolean }): ReactNode {
   if (isSelf)
     return (
       <Notice tone="warning" title={t('That’s you.')}>
