@@ -83,6 +83,7 @@ const actionLabels = perLanguage(
     'notes-published': tIn('audit log', 'published the notes'),
     'notes-shared': tIn('audit log', 'shared the notes by link'),
     'notes-unshared': tIn('audit log', 'stopped sharing the notes'),
+    'notes-link-sent': tIn('audit log', 'emailed the new link to the notes'),
     'notes-sent-now': tIn('audit log', 'emailed the notes without waiting'),
     'notes-sent-to-subscribers': tIn('audit log', 'emailed the notes to subscribers'),
     'notes-withdrawn': tIn('audit log', 'unpublished the notes'),

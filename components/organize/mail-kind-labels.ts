@@ -43,6 +43,7 @@ const mailKindLabels = perLanguage(
     'notes-request': t('Confirm a request for notes'),
     'notes-sent': t('Notes, on request'),
     'notes-to-subscriber': t('Notes, to a subscriber'),
+    'notes-link': t('New link to the notes'),
     'guest-message': t('Message from an organizer'),
     'event-announced': t('New event (to subscribers)'),
     'offer-request': t('Confirm an offer'),

@@ -85,6 +85,7 @@ export type AuditActions = {
   'notes-published': { subject: 'notes' }
   'notes-shared': { subject: 'notes' }
   'notes-unshared': { subject: 'notes' }
+  'notes-link-sent': { subject: 'notes' }
   'notes-sent-now': { subject: 'notes' }
   'notes-sent-to-subscribers': { subject: 'notes' }
   'notes-withdrawn': { subject: 'notes' }

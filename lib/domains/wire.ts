@@ -45,6 +45,7 @@ import { bringThankYouJobForward, emailNotesToGuests } from '#domains/notes/emai
 import { notesRequestMails, sendRequestedNotes } from '#domains/notes/emails/email-requests'
 import { notesMails } from '#domains/notes/emails/mail'
 import { addedSubscriberMails } from '#domains/notes/emails/mail-added-subscribers'
+import { newLinkMails } from '#domains/notes/emails/mail-new-link'
 import { thanksMails } from '#domains/notes/emails/mail-thanks'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { rerenderAllStoredMarkdown } from '#domains/notes/rerender-markdown'
@@ -91,6 +92,7 @@ export const mailTemplates: MailTemplates = {
   ...notesMails,
   ...thanksMails,
   ...addedSubscriberMails,
+  ...newLinkMails,
   ...notesRequestMails,
 }
 

@@ -15,18 +15,20 @@ type Props = {
   emails: NotesEmails
   timing: EmailTiming
   membersOnly: boolean
-  actions: Record<'sendNow' | 'email', FormAction>
+  actions: Record<'sendNow' | 'email' | 'newLink', FormAction>
 }
 
 /** For shared or published notes: what has become of their emails, and who could still get one. */
 export function NotesEmailStatus({ eventId, emails, timing, membersOnly, actions }: Props): ReactNode {
-  const { sent, held, offer, added, waitsUntil } = emails
+  const { sent, held, withOldLink, dueNewLink, offer, added, waitsUntil } = emails
   const due = countReached(emails, timing.isPublished)
   const scheduled = scheduledEmailsText(emails, timing)
   const sentences = [
     sent > 0 && t('Emailed to {count, plural, one {# person} other {# people}}.', { count: sent }),
     held > 0 && waitingForLimitText(held),
-    sent + held + due === 0 && noEmailText(),
+    withOldLink > 0 &&
+      t('{count, plural, one {# person was} other {# people were}} emailed an earlier link, which no longer works.', { count: withOldLink }),
+    sent + held + withOldLink + due === 0 && noEmailText(),
     scheduled,
     !timing.isPublished && missedBySharingText(emails.others),
   ]
@@ -35,6 +37,13 @@ export function NotesEmailStatus({ eventId, emails, timing, membersOnly, actions
     <>
       <div className="notes-result-line">
         <p>{sentences.filter(Boolean).join(' ')}</p>
+        {dueNewLink > 0 ? (
+          <EmailButton
+            action={actions.newLink}
+            fields={{ eventId }}
+            label={t('Email the new link to {count, plural, one {# person} other {# people}}', { count: dueNewLink })}
+          />
+        ) : null}
         {/* Before the event's end, the button could send nothing. */}
         {scheduled && waitsUntil && timing.isOver ? (
           <EmailButton action={actions.sendNow} fields={{ eventId }} label={t('Send now')} />

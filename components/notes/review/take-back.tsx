@@ -18,7 +18,7 @@ export function StopSharingForm({ action, ...fields }: Props): ReactNode {
         size="small"
         question={t('Stop sharing these notes?')}
         text={t(
-          'The link stops working, and emails that still wait aren’t sent. If you share again, no one who got this link is emailed the new one.',
+          'The link stops working, and emails that still wait aren’t sent. If you share again, you can email the new link.',
         )}
         yes={t('Stop sharing')}
       >

@@ -96,6 +96,8 @@ export type MailPayloads = {
   'notes-sent': { requestId: string }
   /** To a subscriber whom an organizer added in the notes' editor. */
   'notes-to-subscriber': { requestId: string }
+  /** The link that was made at `sharedAt`, for someone who was emailed an earlier one. */
+  'notes-link': { eventId: string; sharedAt: string }
   /**
    * An organizer's message. The recipient is a guest (`rsvpId`), a subscriber (`subscriptionId`), someone chosen by a
    * tag (`tagged`), an invited person (`unanswered`), the author (`test`), or otherwise a guest of the last event.

@@ -63,6 +63,7 @@ const traitsByKind: Readonly<Record<MailKind, readonly MailTrait[]>> = {
   'notes-request': ['requested', 'address-specific'],
   'notes-sent': [],
   'notes-to-subscriber': [],
+  'notes-link': [],
   'guest-message': [],
   'event-announced': ['discarded-after-local-mode'],
   'moderator-chosen': [],

@@ -4,17 +4,15 @@ import type { SendingForecast } from '#domains/mail/rules-daily-limit'
 import type { Actor } from '#lib/auth/actor'
 import { isId } from '#lib/ids'
 import { countReached, type PendingNotesEmails } from './rules.ts'
-import { countEmailedNotes, readNotesEmailBacklog } from './store-pending.ts'
+import { countEmailedNotes, type EmailedCounts } from './store-emailed.ts'
+import { readNotesEmailBacklog } from './store-pending.ts'
 
 /** How many people get the notes by email when they are next shared, published or saved. Null for everyone but organizers. */
 export async function getPendingNotesEmails(actor: Actor, eventId: string): Promise<PendingNotesEmails | null> {
   return mayEditEvents(actor) && isId(eventId) ? readNotesEmailBacklog(eventId) : null
 }
 
-export type NotesEmails = PendingNotesEmails & {
-  sent: number
-  /** How many emails wait for the daily limit. */
-  held: number
+export type NotesEmails = PendingNotesEmails & EmailedCounts & {
   /** For the emails that are still due, and those to the subscribers who could be added. */
   forecast: SendingForecast | null
   /** Whether to ask for the daily limit before subscribers are emailed. */

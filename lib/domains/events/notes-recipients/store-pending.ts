@@ -55,16 +55,3 @@ export async function readNotesEmailBacklog(eventId: string): Promise<PendingNot
   const recipients = await readRecipients(db(), eventId)
   return { ...times, ...recipientCountsOf(recipients), offer: subscriberOfferOf(recipients) }
 }
-
-/** How many people the notes were emailed to, and how many more emails wait for the daily limit. */
-export async function countEmailedNotes(eventId: string): Promise<{ sent: number; held: number }> {
-  const [{ queued, held }] = await db().$queryRaw<[{ queued: number; held: number }]>`
-    WITH requests AS (SELECT "id", "email" FROM "NotesRequest" WHERE "eventId" = ${eventId}::uuid AND "sentAt" IS NOT NULL)
-    SELECT (SELECT count(*)::int FROM (
-              SELECT "email" FROM requests
-              UNION SELECT p."email" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
-                     WHERE r."eventId" = ${eventId}::uuid AND r."thankedAt" IS NOT NULL) addresses) AS "queued",
-           (SELECT count(*)::int FROM "OutgoingMail" m
-             WHERE mail_waits_for_limit(m) AND m."payload"->>'requestId' IN (SELECT "id"::text FROM requests)) AS "held"`
-  return { sent: queued - held, held }
-}

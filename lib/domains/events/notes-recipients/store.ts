@@ -44,11 +44,14 @@ export const sendsThanks = Prisma.sql`(event_is_published(e)
 /** SQL: whether event `e` is recent enough for thank-yous. */
 export const isInThanksWindow = Prisma.sql`e."overAt" > clock_timestamp() - ${thanksWindow}`
 
+/** SQL: whether nothing has turned off the thank-you of event `e` for person `p` with RSVP `r`. */
+export const takesThanks = Prisma.sql`(p."removedAt" IS NULL AND p."wantsReminders" AND ${sendsThanks}
+  AND NOT ${stoppedAndAbsentSql(Prisma.sql`r."eventId"`, Prisma.sql`p."email"`)})`
+
 // SQL: whether person `p` is still due a thank-you for event `e`: by RSVP `r`, they had a seat, attended, or waited in vain.
 // Someone who got the notes as an added subscriber isn't, even if they are checked in afterwards.
 const isDueThanks = Prisma.sql`(${hadSeatOrCame} OR ${waitedInVain})
-  AND r."thankedAt" IS NULL AND p."removedAt" IS NULL AND p."wantsReminders" AND ${sendsThanks} AND ${isInThanksWindow}
-  AND NOT ${stoppedAndAbsentSql(Prisma.sql`r."eventId"`, Prisma.sql`p."email"`)}
+  AND r."thankedAt" IS NULL AND ${takesThanks} AND ${isInThanksWindow}
   AND NOT EXISTS (SELECT FROM "NotesRequest" added
     WHERE added."eventId" = r."eventId" AND added."email" = p."email" AND added."byOrganizer" AND added."sentAt" IS NOT NULL)`
 

@@ -1,5 +1,7 @@
+import { enqueueForGuestsAndList } from '#domains/events/invitations/commands-event-mails'
 import { notesEmailWaitMs } from '#domains/events/notes-recipients/rules'
 import { addSubscribers } from '#domains/events/notes-recipients/store-added-subscribers'
+import { markNewLinkSent } from '#domains/events/notes-recipients/store-emailed'
 import { scheduleThankYouEmails } from '#domains/notes/emails/commands'
 import { mayPublishNotes } from '#domains/notes/policy'
 import type { Actor } from '#lib/auth/actor'
@@ -48,6 +50,24 @@ export async function sendNotesEmailsNow(actor: Actor, eventId: string): Promise
 
     await scheduleThankYouEmails(tx, eventId)
     await recordAuditEntry(tx, actor, { act: 'notes-sent-now', subject: 'notes', subjectId: eventId })
+    return ok(null)
+  })
+}
+
+/** Emails the link of shared notes to those who got an earlier one. It quotes nothing, so it needn't wait for corrections. Idempotent. */
+export async function emailNewLink(actor: Actor, eventId: string): Promise<Result<null>> {
+  return transaction(async (tx) => {
+    const allowed = await checkMayEmailNotes(tx, actor, eventId)
+    if (!allowed.ok) return allowed
+
+    const { sharedAt } = await tx.notes.findUniqueOrThrow({ where: { eventId }, select: { sharedAt: true } })
+    const emails = await markNewLinkSent(tx, eventId)
+    if (!sharedAt || emails.length === 0) return ok(null)
+
+    const payload = { eventId, sharedAt: sharedAt.toISOString() }
+    const mails = emails.map((to) => ({ kind: 'notes-link' as const, to, payload }))
+    await enqueueForGuestsAndList(tx, eventId, mails)
+    await recordAuditEntry(tx, actor, { act: 'notes-link-sent', subject: 'notes', subjectId: eventId })
     return ok(null)
   })
 }

@@ -24,7 +24,7 @@ import {
   unpublishNotes,
 } from '#domains/notes/editing/commands'
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
-import { emailNotes, sendNotesEmailsNow } from '#domains/notes/editing/commands-emails'
+import { emailNewLink, emailNotes, sendNotesEmailsNow } from '#domains/notes/editing/commands-emails'
 import { removeUnpublishableFromNotes } from '#domains/notes/editing/commands-remove-unpublishable'
 import type { TextRef } from '#domains/notes/editing/rules'
 import { getNotesForEditor } from '#domains/notes/queries'
@@ -170,6 +170,15 @@ export async function emailReaders(_before: FormState, form: FormData): Promise<
   return runForm(form, emailForm, {
     command: (actor, { eventId, ...wanted }) => emailNotes(actor, eventId, wanted),
     done: ({ eventId }) => redirectAndResetForms(paths.organizeNotes(eventId), 'scheduled'),
+  })
+}
+
+export async function sendNewLink(_before: FormState, form: FormData): Promise<FormState> {
+  await leaveIfTextIsUnsaved(formValues(form).eventId ?? '')
+
+  return runForm(form, eventIdForm, {
+    command: (actor, { eventId }) => emailNewLink(actor, eventId),
+    done: ({ eventId }) => redirectAndResetForms(paths.organizeNotes(eventId), 'sent'),
   })
 }
 

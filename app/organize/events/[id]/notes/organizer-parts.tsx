@@ -13,7 +13,7 @@ import { getWhatFollows } from '#domains/organize/queries-what-to-plan'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { emailReaders, publishOrShare, sendNow, stopSharing, unpublish } from './actions.ts'
+import { emailReaders, publishOrShare, sendNewLink, sendNow, stopSharing, unpublish } from './actions.ts'
 import type { NotesPageData, PageProp } from './load-started-notes.ts'
 
 // The parts of the review for organizers, who alone have `emails`. Every editor of published notes gets the recap.
@@ -61,7 +61,7 @@ export async function Result({ page }: PageProp): Promise<ReactNode> {
         {...{ emails, membersOnly }}
         eventId={event.id}
         timing={{ event, isPublished, isOver, hourCycle }}
-        actions={{ sendNow, email: emailReaders }}
+        actions={{ sendNow, email: emailReaders, newLink: sendNewLink }}
       />
       {emails.asksForLimit && reachesSubscribers ? (
         <LimitQuestion eventId={event.id} action={saveLimitForNotes} />
