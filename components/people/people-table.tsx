@@ -84,7 +84,7 @@ export function PeopleTable({ people, caption, listQuery, self, zone }: Props): 
 }
 
 function Role({ person: { role, subscribed, blocked } }: { person: ListedPerson }): ReactNode {
-  if (blocked) return <Badge tone="no">{tIn('one person', 'Blocked')}</Badge>
+  if (blocked) return <Badge tone="no">{t('Blocked')}</Badge>
   if (role === 'organizer') return <Badge>{t('Organizer')}</Badge>
   if (role === 'subscriber' && !subscribed) return <span className="text-muted">{t('Former subscriber')}</span>
 

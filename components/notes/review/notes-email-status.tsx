@@ -27,7 +27,9 @@ export function NotesEmailStatus({ eventId, emails, timing, membersOnly, actions
     sent > 0 && t('Emailed to {count, plural, one {# person} other {# people}}.', { count: sent }),
     held > 0 && waitingForLimitText(held),
     withOldLink > 0 &&
-      t('{count, plural, one {# person was} other {# people were}} emailed an earlier link, which no longer works.', { count: withOldLink }),
+      t('{count, plural, one {# person was} other {# people were}} emailed an earlier link, which no longer works.', {
+        count: withOldLink,
+      }),
     sent + held + withOldLink + due === 0 && noEmailText(),
     scheduled,
     !timing.isPublished && missedBySharingText(emails.others),

@@ -40,7 +40,9 @@ export function SubscriptionDetails({ subscriber, zone, membersOnly, remove }: P
 
 function RemoveForm({ subscriber: { id, email }, membersOnly, remove }: Omit<Props, 'zone'>): ReactNode {
   const text = membersOnly
-    ? t('{email} gets no emails about new events unless they sign up again. They stay a member, and can sign in.', { email })
+    ? t('{email} gets no emails about new events unless they sign up again. They stay a member, and can sign in.', {
+        email,
+      })
     : t(
         'This deletes the subscription of {email} and the record that they agreed. They get no emails about new events unless they sign up again.',
         { email },

@@ -96,7 +96,14 @@ export type PlannedEvent = Planned<'event'> &
 
 /** An ongoing series. Its past dates and the next few are imported as separate events. */
 export type PlannedSeries = Planned<'series'> &
-  EventDetails & { pattern: Pattern; from: string; startTime: string; endTime: string; skipped: string[]; status?: 'draft' }
+  EventDetails & {
+    pattern: Pattern
+    from: string
+    startTime: string
+    endTime: string
+    skipped: string[]
+    status?: 'draft'
+  }
 
 export type PlannedResource = Planned<'resource'> & {
   /** The kind of resource, such as a book. If it is missing, the kind is guessed from the URL. */

@@ -536,7 +536,9 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id } = await pastNotes()
     const [email, sentAt] = ['una@example.org', new Date(Date.now() - 60_000)]
     await db().notes.updateMany({ data: { fromBoard: false, sharedAt: new Date(Date.now() - 1_000) } })
-    await db().subscription.create({ data: { id: newId(), email, source: 'import', askedAt: sentAt, confirmedAt: sentAt } })
+    await db().subscription.create({
+      data: { id: newId(), email, source: 'import', askedAt: sentAt, confirmedAt: sentAt },
+    })
     await db().notesRequest.create({ data: { id: newId(), eventId: id, email, byOrganizer: true, sentAt } })
     return { run: (actor) => emailNewLink(actor, id), act: 'notes-link-sent', subjectId: id, again: 'ok' }
   },

@@ -23,7 +23,7 @@ describe('an event whose place is only a web address', () => {
     [`LOCATION:<${call}/>`],
     [`LOCATION:(${call}).`],
     [`LOCATION:${call}/events/tea`],
-    [`LOCATION:${call}/room.html`],
+    ['LOCATION:https://tea.example.org/room.html'],
     [`LOCATION:Online: ${call}`],
     ['LOCATION:meet.example.org'],
     ['LOCATION:MEET.EXAMPLE.ORG'],
@@ -45,7 +45,10 @@ describe('an event whose place is only a web address', () => {
     ['notes.md', `# Tea 2024-03-02\n\n## Location\n\n${call}\n\n## Water\n\n- Soft.`],
     ['notes.md', `---\ntitle: Tea\ndate: 2024-03-02 18:00\nlocation: ${call}\n---\nWe meet at ${call}.`],
     ['notes.txt', `Tea 2024-03-02\nPlace: meet.example.org\n\n- Soft.`],
-    ['2024-03-02.html', `<html><h1>Notes 2024-03-02</h1><p>Where: <a href="${call}">${call}</a></p><p>Soft.</p></html>`],
+    [
+      '2024-03-02.html',
+      `<html><h1>Notes 2024-03-02</h1><p>Where: <a href="${call}">${call}</a></p><p>Soft.</p></html>`,
+    ],
     ['README.md', `# Club\n\n## About\n\nTea.\n\n## Events\n\n### Tea 2024-03-02\n\nWhere: ${call}\n\nSoft.`],
     ['README.md', `# Club\n\n## Events\n\n| Date | Title | Place |\n|-|-|-|\n| 2024-03-02 | Tea | ${call} |`],
   ])('is a draft in %s with %j', async (file, text) => {
@@ -55,7 +58,7 @@ describe('an event whose place is only a web address', () => {
   it('is a draft in a set of files, also if the organizer chose where the place is', async () => {
     const notes = (label: string) =>
       Object.fromEntries([1, 2, 3].map((n) => [`notes/2024-0${n}-02.md`, `# Tea\n\n${label} ${call}\n\n- Soft ${n}.`]))
-    const from = [{ path: 'notes', fact: 'place', source: 'label:room' }]
+    const from = [{ path: '', fact: 'place', source: 'label:room' }]
 
     expect(await statusesOf(notes('Where:'))).toEqual(['draft', 'draft', 'draft'])
     expect(await statusesOf(notes('## Location\n\n'))).toEqual(['draft', 'draft', 'draft'])

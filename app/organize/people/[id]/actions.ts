@@ -109,7 +109,11 @@ export async function remove(_before: FormState, form: FormData): Promise<FormSt
 export async function removeSubscription(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, subscriberIdBody, {
     command: (actor, { id }) => removeSubscriber(actor, id),
-    done: async () => redirectWithConfirmation(paths.organizeSubscribers(), (await isSiteClosed()) ? 'subscription-ended' : 'subscriber-removed'),
+    done: async () =>
+      redirectWithConfirmation(
+        paths.organizeSubscribers(),
+        (await isSiteClosed()) ? 'subscription-ended' : 'subscriber-removed',
+      ),
   })
 }
 

@@ -100,7 +100,12 @@ export default async function PersonPage({
       {isMembersOnly(site) ? blockSection : null}
       <Section title={t('Invitations')}>
         {subscriber ? (
-          <SubscriptionDetails subscriber={subscriber} zone={zone} membersOnly={isMembersOnly(site)} remove={removeSubscription} />
+          <SubscriptionDetails
+            subscriber={subscriber}
+            zone={zone}
+            membersOnly={isMembersOnly(site)}
+            remove={removeSubscription}
+          />
         ) : (
           <p className="text-muted">{t('They aren’t subscribed.')}</p>
         )}

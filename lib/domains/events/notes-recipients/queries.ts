@@ -12,12 +12,13 @@ export async function getPendingNotesEmails(actor: Actor, eventId: string): Prom
   return mayEditEvents(actor) && isId(eventId) ? readNotesEmailBacklog(eventId) : null
 }
 
-export type NotesEmails = PendingNotesEmails & EmailedCounts & {
-  /** For the emails that are still due, and those to the subscribers who could be added. */
-  forecast: SendingForecast | null
-  /** Whether to ask for the daily limit before subscribers are emailed. */
-  asksForLimit: boolean
-}
+export type NotesEmails = PendingNotesEmails &
+  EmailedCounts & {
+    /** For the emails that are still due, and those to the subscribers who could be added. */
+    forecast: SendingForecast | null
+    /** Whether to ask for the daily limit before subscribers are emailed. */
+    asksForLimit: boolean
+  }
 
 /** All that an event's Notes page says of its emails. Null for everyone but organizers. */
 export async function getNotesEmails(actor: Actor, eventId: string): Promise<NotesEmails | null> {

@@ -36,7 +36,10 @@ export async function markNewLinkSent(tx: Tx, eventId: string): Promise<string[]
   const now = await readDatabaseTime(tx)
 
   const email = { in: emails }
-  await tx.rsvp.updateMany({ where: { eventId, person: { email }, thankedAt: { not: null } }, data: { thankedAt: now } })
+  await tx.rsvp.updateMany({
+    where: { eventId, person: { email }, thankedAt: { not: null } },
+    data: { thankedAt: now },
+  })
   await tx.notesRequest.updateMany({ where: { eventId, email, sentAt: { not: null } }, data: { sentAt: now } })
   return emails
 }

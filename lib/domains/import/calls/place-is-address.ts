@@ -30,7 +30,7 @@ export function makeDraftsIfPlaceIsAddress(items: readonly Item[], problems: Pro
 
     item.status = 'draft'
     const message = t(
-      'Its place is only the web address “{address}”, so it becomes a draft. If that’s your call, move it to the link to join before you publish.',
+      'Its place is only the web address “{address}”, so it becomes a draft. If it leads to your call, make it the link to join, and take it out of the text.',
       { address: url.slice(0, 200).toWellFormed() },
     )
     problems.push({ file: item.file, line: item.line, about: item.title, message })

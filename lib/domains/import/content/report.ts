@@ -154,7 +154,11 @@ function previewDetailsOfItem(item: Item): (string | false | undefined)[] {
         item.status && (item.status === 'draft' ? t('Draft') : t('Canceled')),
       ]
     case 'series':
-      return [describePattern(item.pattern), `${item.startTime} – ${item.endTime} ${item.timeZone}`, item.status && t('Draft')]
+      return [
+        describePattern(item.pattern),
+        `${item.startTime} – ${item.endTime} ${item.timeZone}`,
+        item.status && t('Draft'),
+      ]
     case 'resource':
       return [
         item.status && t('Goes to Suggestions'),

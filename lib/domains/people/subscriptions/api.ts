@@ -44,7 +44,8 @@ export const changeSubscribers = operation({
   method: 'POST',
   path: '/api/organize/subscribers',
   tag: 'organizing',
-  summary: 'Removes a subscriber, with the record that they agreed. On a site for members only, it only ends the subscription, and they stay a member.',
+  summary:
+    'Removes a subscriber, with the record that they agreed. On a site for members only, it only ends the subscription, and they stay a member.',
   byToken: true,
   body: subscriberActionBody,
   examples: [{ action: 'remove', id: '4f9d8f52-0a4c-4a3e-9d43-6a2b8f6f1c11' }],
