@@ -56,5 +56,8 @@ export const notesActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.enum(['save', 'publish']), ...notesBody.shape }),
   z.object({ action: z.literal('unpublish') }),
   z.object({ action: z.literal('send-now') }),
+  z.object({
+    action: z.literal('send-new-link').describe('Emails the link of shared notes to those who got an earlier one.'),
+  }),
 ])
 export type NotesAction = z.output<typeof notesActionBody>

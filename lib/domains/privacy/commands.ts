@@ -13,7 +13,6 @@ import { removeOwnerNames } from '#domains/notes/editing/commands-keep-private'
 import { isUntouchedDraft } from '#domains/notes/store'
 import { noSuchPerson } from '#domains/people/person/rules'
 import { lockOrCreateAccount, lockOrganizers, lockPerson } from '#domains/people/person/store'
-import { findSubscription } from '#domains/people/subscriptions/store'
 import { lockSite } from '#domains/site/store'
 import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -82,7 +81,7 @@ export async function deletePersonAsOrganizer(
 
 /** A subscriber without an account gets one first, so that everyone is deleted in one way, and imports skip them afterward. */
 async function accountIdToDelete(tx: Tx, input: { personId: string; email: string }): Promise<Result<string>> {
-  const subscription = await findSubscription(input.personId, tx)
+  const subscription = await tx.subscription.findUnique({ where: { id: input.personId } })
   if (!subscription) return ok(input.personId)
   if (subscription.email !== input.email) return notTheirAddress()
 

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { getNotesEmails } from '#domains/events/notes-recipients/queries'
 import { setEmailsPerDay } from '#domains/mail/daily-limit'
 import { publishNotes, shareNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import { runNotesAction } from '#domains/notes/editing/commands-api'
 import { emailNewLink } from '#domains/notes/editing/commands-emails'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import { blockPerson } from '#domains/organize/commands-block-person'
@@ -38,7 +39,8 @@ it('counts who has a dead link, and emails them the new one once, when an organi
   expect(await emails()).toMatchObject({ sent: 0, withOldLink: 5, dueNewLink: 5 })
   expect(codeOf(await emailNewLink(ana, id))).toBe('organizers-only')
 
-  for (const pressed of await Promise.all([emailNewLink(olga, id), emailNewLink(olga, id)])) valued(pressed)
+  const byFormAndApi = [emailNewLink(olga, id), runNotesAction(olga, id, { action: 'send-new-link' })]
+  for (const answer of await Promise.all(byFormAndApi)) valued(answer)
 
   expect(await readersAfter(0)).toEqual(everyone)
   for (const { recipient, text } of await db().localMail.findMany()) {

@@ -110,7 +110,10 @@ async function addedSubscriber(scene: Scene): Promise<Due<'notes-to-subscriber'>
 }
 
 async function newLink(scene: Scene): Promise<Due<'notes-link'>[]> {
-  const [{ id: eventId }, now] = [await meeting(scene.site), new Date()]
+  const now = new Date()
+  // Long ago, so that no other email tells of it as the last or the next event.
+  const times = { startsAt: new Date('2001-01-01T18:00Z'), endsAt: new Date('2001-01-01T19:00Z') }
+  const { id: eventId } = await meeting(scene.site, times)
   const text = { markdown: 'Notes.', tree: { type: 'root', children: [] } }
   await insert(scene.site, 'Notes', { eventId, ...text, sharedAt: now })
   const { to } = await guest(scene, { id: eventId }, { thankedAt: now })

@@ -26,6 +26,8 @@ export function makeDraftsIfPlaceIsAddress(items: readonly Item[], problems: Pro
     if (item.kind !== 'event' && item.kind !== 'series') continue
 
     const url = item.placeUrls?.find((one) => !isOnlyForGuests(one, item))
+    // From here on, a call's link is only in the guests' fields.
+    item.placeUrls = undefined
     if (!url) continue
 
     item.status = 'draft'

@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import type { Result } from '#lib/result'
 import { loadNotesForEditor, publishNotes, saveNotes, startNotes, unpublishNotes } from './commands.ts'
 import { closeBoardForNotes } from './commands-close-board.ts'
-import { sendNotesEmailsNow } from './commands-emails.ts'
+import { emailNewLink, sendNotesEmailsNow } from './commands-emails.ts'
 
 /** Runs one of the API's actions on an event's notes. */
 export function runNotesAction(actor: Actor, eventId: string, input: NotesAction): Promise<Result<null>> {
@@ -20,6 +20,8 @@ export function runNotesAction(actor: Actor, eventId: string, input: NotesAction
       return publishWithReviewDefaults(actor, eventId, input)
     case 'send-now':
       return sendNotesEmailsNow(actor, eventId)
+    case 'send-new-link':
+      return emailNewLink(actor, eventId)
     case 'unpublish':
       return unpublishNotes(actor, eventId, null)
   }
