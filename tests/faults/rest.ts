@@ -1,11 +1,10 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
-import { viewerAccessOf } from '#domains/board/live/reader'
+import { privateViewOf, viewerAccessOf } from '#domains/board/live/reader'
 import type { Id } from '#domains/board/model/state'
 import { readIdentities } from '#domains/board/store/identities'
 import { readBoard, type StoredBoard } from '#domains/board/store/read'
 import { viewBoard } from '#domains/board/view/view'
-import { privateViewWithAdmissionCode } from '#domains/board/write/admission-code'
 import { db } from '#lib/db/client'
 import { clientsHoldTheView, type Holding } from '#tests/faults/checks/held'
 import { nothingIsOverdue } from '#tests/faults/checks/tables'
@@ -65,18 +64,14 @@ async function holdingsOf(boardId: Id, clients: readonly Client[]): Promise<Hold
   const people = await readIdentities(db(), boardId, sessions)
   return clients.map(({ name, sessionId, person, follower }) => {
     const who = people.get(sessionId ?? '') ?? null
-    const { kind, moderator, participant } = viewerAccessOf(
-      found.board,
-      { sessionId, who, guest: person.guestId },
-      found.over,
-    )
-    const me = participant ? privateViewWithAdmissionCode(boardId, found.board, participant.id, moderator) : null
+    const access = viewerAccessOf(found.board, { sessionId, who, guest: person.guestId }, found.over)
+    const me = privateViewOf(boardId, found.board, access)
     const held = follower.store.server()
     const stage = `the ${found.board.stage === 'closed' ? 'closed' : 'open'} board`
     return {
       who: `${name} at ${stage}`,
       held,
-      expected: { view: viewBoard(found.board, kind, found.status === 'cancelled'), me },
+      expected: { view: viewBoard(found.board, access.kind, found.status === 'cancelled'), me },
     }
   })
 }

@@ -35,13 +35,14 @@ export async function listen(scene: UserScene): Promise<Result<unknown>> {
 /** Joins the board. `watching` is what a member's hidden tab sends. */
 export async function join(
   { world, user, event }: UserScene,
-  options: { watching?: true; again?: true; joinToken?: string; merge?: true } = {},
+  options: { watching?: true; again?: true; joinToken?: string; code?: string; merge?: true } = {},
 ): Promise<Result<unknown>> {
   const watching = options.watching && user.account !== null
   const body = {
     id: newId(),
     name: user.name,
     joinToken: options.joinToken,
+    code: options.code,
     merge: options.merge,
     again: options.again,
     ...(user.account && { member: true }),

@@ -15,6 +15,8 @@ export type Meeting = {
   active: Set<string>
   /** Who did so in a discussion before Join opened. They read its notes, but nothing of the meeting. */
   early: Set<string>
+  /** Who came by the room's link, or was let in. */
+  letIn: Set<string>
   /** Who was checked in, and how it first happened. */
   checkedIn: Map<string, 'door' | 'link'>
   /** How many were added at the door with only a name. */
@@ -58,7 +60,7 @@ export function meetingOf(world: World, { id }: { id: string }): Meeting {
     ...{ opened: new Set(), onBoard: new Set(), active: new Set(), seatUsed: new Set(), checkedIn: new Map() },
     ...{ early: new Set(), rated: new Map(), saved: new Set(), published: new Set(), editors: new Set() },
     ...{ accepted: new Set(), declined: new Set(), promisedNotes: new Map(), showsName: new Map() },
-    ...{ withdrawn: new Set(), unmerged: new Set(), shared: new Set() },
+    ...{ withdrawn: new Set(), unmerged: new Set(), shared: new Set(), letIn: new Set() },
   }
   world.meetings.set(id, meeting)
   return meeting
@@ -157,7 +159,7 @@ function updatePostponement(world: World, before: StoredEvent, event: StoredEven
   }
   if (!meeting.clearsBoard || !world.workerRuns) return
 
-  for (const people of onBoard) people.clear()
+  for (const people of [...onBoard, meeting.letIn]) people.clear()
   meeting.clearsBoard = false
 }
 

@@ -58,7 +58,7 @@ export const board = 'the board'
 export const eventPage = 'the event’s page'
 export const editor = 'the notes editor'
 
-const onTheBoard: Source['differsBy'] = ['appointed', 'moderator', 'onBoard', 'tookPart']
+const onTheBoard: Source['differsBy'] = ['appointed', 'moderator', 'onBoard', 'tookPart', 'ofTheRoom']
 const amongEditors: Source['differsBy'] = ['organizer', 'appointed', 'editor']
 const amongHosts: Source['differsBy'] = ['organizer', 'appointed', 'host']
 
@@ -85,7 +85,7 @@ const sources: Record<string, Source> = {
       ])
       return [json.ok && JSON.parse(json.value.text), markdown]
     },
-    differsBy: ['moderator', 'onBoard', 'tookPart'],
+    differsBy: ['moderator', 'onBoard', 'tookPart', 'ofTheRoom'],
     needsBoard: true,
   },
   [eventPage]: {

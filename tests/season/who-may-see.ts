@@ -53,9 +53,12 @@ const table: Record<string, Row> = {
     kinds: ['topic'],
     allows: ({ word, is, meeting }) => word.held === true && is.appointed && !meeting.chathamHouse,
   },
-  'A board’s notes are public, unless only people who take part can read them': {
+  'A board’s notes are public, or only for those who take part and are of the room or have a role': {
     kinds: ['note', 'takeaway'],
-    allows: ({ is, meeting, hidden }) => !hidden && (!meeting.notesHidden || is.tookPart || is.editor),
+    allows: ({ is, reader, event, meeting, hidden }) => {
+      const hasRole = event.helpers.includes((reader.link?.owner ?? reader).account?.id ?? '')
+      return !hidden && (!meeting.notesHidden || (is.tookPart && (is.ofTheRoom || hasRole)) || is.editor)
+    },
   },
   'Moderators read all of the board, also what is hidden': {
     kinds: boardTexts,

@@ -27,7 +27,7 @@ import {
 } from '#tests/support/roles/world'
 
 // What only some people may see: how to join an event online and its door code, the email addresses of its guests, what its
-// board hides, drafts, and shared notes. Every page, and everything that API, feeds, calendars and search answer, is read as each role, and
+// board hides, private notes and the room's link, drafts, and shared notes. Every page, and everything that API, feeds, calendars and search answer, is read as each role, and
 // searched for all of them.
 
 const room = 'secret-room-4711'
@@ -111,7 +111,7 @@ async function hide(eventId: string, by: string, title: string, details: string)
 const setPhase = ({ board }: Hidden, phase: string) =>
   post(board, world.cookies.moderator, 'commands', { type: 'set-phase', phase })
 
-type Look = { version: number; me: { id: string } | null }
+type Look = { version: number; me: { id: string; code?: string } | null }
 const look = async (board: string, cookie = '') => (await (await fetch(board, { headers: { cookie } })).json()) as Look
 
 async function post(board: string, cookie: string, part: string, sent: object): Promise<string> {
@@ -304,6 +304,8 @@ test('shows the notes and people of a private meeting that is over only to those
     const author = await joinedAsGuest(site, event.id, 'Bartholomew')
     const topicId = await post(board, author, 'commands', { type: 'propose', title: 'Saying no' })
     await post(board, author, 'commands', { type: 'add-line', topicId, kind: 'note', text: 'Ask for a sabbatical' })
+    const participantIds = [(await look(board, author)).me?.id]
+    await post(board, world.cookies.organizer, 'commands', { type: 'let-in', participantIds })
     await post(board, world.cookies.member, 'participants', { name: 'Mia', watching: true })
     if (closes) await post(board, world.cookies.organizer, 'commands', { type: 'set-phase', phase: 'closed' })
     else await site.client.query('UPDATE "Event" SET "endsAt" = $2 WHERE id = $1', [event.id, hours(-0.1)])
@@ -326,6 +328,87 @@ test('shows the notes and people of a private meeting that is over only to those
     for (const cookie of [world.cookies.visitor, world.cookies.member, late]) expect(await toldTo(cookie)).toEqual([])
     expect(await toldTo(author)).toEqual(expect.arrayContaining([paths.board(event.slug), api, 'stream']))
   }
+})
+
+describe('a live meeting with private notes', () => {
+  const note = /wombatlayoffs/
+  let live: World
+  let board: string
+  let addresses: Set<string>
+  let roomCode: string
+
+  /** Everything that the site answers to a role, with the start of the board's stream. */
+  async function sentTo(role: Role): Promise<Answer[]> {
+    await site.client.query('DELETE FROM "RateLimit"')
+    const sent = await answersFrom(site, live, role, addresses)
+
+    const stop = new AbortController()
+    for await (const frame of readFrames(`${board}/stream`, { cookie: live.cookies[role] }, stop.signal)) {
+      sent.push({ address: 'stream', outcome: '200', text: JSON.stringify(frame) })
+      if (frame.event === 'presence') break
+    }
+    stop.abort()
+    return sent
+  }
+
+  const moderate = (command: object) => post(board, world.cookies.organizer, 'commands', command)
+
+  beforeAll(async () => {
+    const event = await meeting(site, { notesHidden: true, startsAt: hours(-0.2), endsAt: hours(0.8) })
+    board = `${site.base}/api/boards/${event.id}`
+    live = { ...world, event, cookies: { ...world.cookies, guest: await joinedAsGuest(site, event.id, 'x') } }
+    // This member also volunteers, which anyone can.
+    await post(board, world.cookies.member, 'participants', { name: 'Mia' })
+    await insert(site, 'EventRole', { eventId: event.id, personId: world.personIds.member, role: 'note-taker' })
+
+    const topicId = await moderate({ type: 'propose', title: 'Next year' })
+    const ownerId = (await look(board, world.cookies.member)).me?.id
+    await moderate({ type: 'set-tables', count: 2 })
+    await moderate({ type: 'set-phase', phase: 'discussing' })
+    await moderate({ type: 'start-topic', topicId })
+    await moderate({ type: 'add-line', topicId, kind: 'takeaway', text: 'Expect wombatlayoffs' })
+    await moderate({ type: 'add-line', topicId, kind: 'action', text: 'Plan the wombatlayoffs', ownerId })
+
+    roomCode = (await look(board, world.cookies.organizer)).me?.code ?? 'missing'
+    await moderate({ type: 'propose', title: 'Join us', details: `${site.base}${paths.board(event.slug)}#${roomCode}` })
+    await settled(site)
+
+    addresses = new Set([
+      ...Object.keys(readable({ ...live, noted: event })),
+      ...['/search?q=wombat', '/api/search?q=wombat', `/api/boards/${event.id}/similar?q=wombat`],
+      ...['md', 'csv', 'json'].map((format) => `/api/boards/${event.id}/export?format=${format}`),
+      `${paths.wallScreen(event.slug)}?room=1`,
+    ])
+    for (const mailbox of ['/local/mail', '/api/local/mail']) addresses.delete(mailbox)
+  })
+
+  afterAll(() => site.client.query('DELETE FROM "Event" WHERE id = $1', [live.event.id]))
+
+  test.each(['visitor', 'guest', 'member'] as const)('gives neither them nor the room’s link to: %s', async (role) => {
+    const sent = await sentTo(role)
+
+    expect(sent.filter(({ outcome }) => outcome === '500').map(({ address }) => address)).toEqual([])
+    expect(telling(sent, note)).toEqual([])
+    expect(telling(sent, roomCode)).toEqual([])
+  })
+
+  test('gives both to an onlooker who opens the room’s link, but the link never on the big screen’s page', async () => {
+    await post(board, live.cookies.guest, 'participants', { name: 'x', again: true, code: roomCode })
+    const sent = await sentTo('guest')
+
+    const own = [paths.board(live.event.slug), `/api/boards/${live.event.id}`, 'stream']
+    expect(telling(sent, note)).toEqual(expect.arrayContaining(own))
+    expect(telling(sent, roomCode).toSorted()).toEqual(own.toSorted())
+  })
+
+  test('keeps both from an onlooker after closing', async () => {
+    await moderate({ type: 'set-phase', phase: 'closed' })
+    await settled(site)
+    const sent = await sentTo('member')
+
+    expect(telling(sent, note)).toEqual([])
+    expect(telling(sent, roomCode)).toEqual([])
+  })
 })
 
 describe('notes that are shared by link', () => {

@@ -148,11 +148,11 @@ test('a moderator shares the wall and the link', async ({ page, browser, baseURL
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await button(page, 'Copy link').click()
   await expect(button(page, 'Copied')).toBeVisible()
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\/b\/\w{6}$/)
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\/b\/\w{6}#\w{10}$/)
   await expect(button(page, 'Copy link')).toBeVisible()
   const wall = page.context().waitForEvent('page')
   await page.getByRole('link', { name: 'Open the big screen' }).click()
-  await expect(await wall).toHaveURL(`${url}/screen`)
+  await expect(await wall).toHaveURL(`${url}/screen?room=1`)
 })
 
 test('someone who is typing a note votes by keyboard, and real thumbs need no vote', async ({

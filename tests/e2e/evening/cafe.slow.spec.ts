@@ -171,7 +171,8 @@ async function walkIn() {
   await expectInSight(share.getByRole('img', { name: /^QR code/ }))
   await expect(share.locator('.dialog-body > :first-child').getByRole('img', { name: /^QR code/ })).toBeVisible()
   await keepScreen(olga.phone, '06 moderator shares')
-  scanned = new URL((await share.locator('.invite-address').getAttribute('href')) ?? '').pathname
+  const { pathname, hash } = new URL((await share.locator('.invite-address').getAttribute('href')) ?? '')
+  scanned = pathname + hash
   await moderatorTaps('Close')
 
   for (const guest of [eli, fay]) {

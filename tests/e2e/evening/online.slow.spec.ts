@@ -258,6 +258,12 @@ async function discuss() {
   await clock.stopAt(tonight('18:20'))
   await press(olga.laptop, 'Start the discussion')
   for (const { device } of openBoards()) await tally.expectVotesOnPage(device)
+
+  // Cole and Max have no seat, and didn't come by the room's link.
+  await expect(rita.laptop.getByRole('region', { name: 'Waiting to read the notes' }).getByRole('listitem')).toHaveText(
+    [/Max/, /Cole/],
+  )
+  await untilSaved(rita.laptop, () => press(rita.laptop, 'Let all in'))
   await addNoteThatAllRead(rita, note)
 }
 

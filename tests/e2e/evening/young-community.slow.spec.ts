@@ -176,6 +176,7 @@ async function meetAsThree({ evening, olga: { laptop }, ana, bo, boardPath }: Th
   for (const topic of [backups, replicas]) await untilSaved(ana, () => propose(ana, topic))
 
   await laptop.goto(boardPath)
+  await untilSaved(laptop, () => press(laptop, 'Let all in'))
   await untilSaved(laptop, () => press(laptop, 'Start voting'))
   await expectToSee(ana, 'Pick your favorites')
   for (const topic of [backups, replicas]) await press(ana, `Vote for ${topic}`)

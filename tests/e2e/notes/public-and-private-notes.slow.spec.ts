@@ -2,6 +2,7 @@ import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { openNotesEditor, publishFromReview } from '#tests/e2e/support/notes-draft'
+import { joinBoardAs } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
 import { signInAs, unfold } from '#tests/support/sites/site'
 
@@ -24,7 +25,9 @@ test('what an organizer edits out stays off the public board, and an action come
     await (await browser.newContext({ baseURL: baseURL ?? '' })).newPage(),
     await (await browser.newContext({ baseURL: baseURL ?? '' })).newPage(),
   ]
-  await ben.request.post(`/api/boards/${id}/participants`, { data: { id: newId(), name: 'Ben' } })
+  const benId = newId()
+  await ben.request.post(`/api/boards/${id}/participants`, { data: { id: benId, name: 'Ben' } })
+  await moderate({ type: 'let-in', participantIds: [benId] })
   const topicId = await moderate({ type: 'propose', title: 'Clocks' })
   await moderate({ type: 'set-phase', phase: 'discussing' })
   await moderate({ type: 'finish-topic', timeboxId: await moderate({ type: 'start-topic', topicId }) })
@@ -120,13 +123,14 @@ test('what an organizer edits out stays off the public board, and an action come
   await Promise.all([ben.context().close(), outsider.context().close()])
 })
 
-test('a member who opens a private board learns its rule, and reads its notes without a press', async ({
+test('a member who opens a private board learns its rule and is let in, and the room’s link needs no press', async ({
   page,
   browser,
   baseURL,
 }) => {
   const startsAt = new Date(Date.now() - 600_000)
-  const { id, slug } = await aMeeting('A private hour', { startsAt, endsAt: new Date(+startsAt + 3_600_000) })
+  const times = { startsAt, endsAt: new Date(+startsAt + 3_600_000) }
+  const { id, slug } = await aMeeting('A private hour', { ...times, mode: 'in-person', place: 'Back room' })
   const moderator = await (await browser.newContext({ baseURL: baseURL ?? '' })).newPage()
   await signInAs(moderator, 'organizer')
   const moderate = async (command: object): Promise<string> => {
@@ -145,12 +149,60 @@ test('a member who opens a private board learns its rule, and reads its notes wi
   await moderate({ type: 'set-phase', phase: 'discussing' })
   await moderate({ type: 'start-topic', topicId })
   await moderate({ type: 'add-line', topicId, kind: 'note', text: 'Half of my team has to go' })
-  await expect(page.getByText('Half of my team')).toBeVisible()
+  await expect(page.getByText('The notes are private, so ask someone')).toBeVisible()
+  await expect(page.getByText('Half of my team')).toHaveCount(0)
 
   const visitor = await (await browser.newContext({ baseURL: baseURL ?? '' })).newPage()
   await visitor.goto(`/events/${slug}/board`)
   await expect(visitor.getByText('These notes are only for people who take part')).toBeVisible()
   await expect(visitor.getByText('Half of my team')).toHaveCount(0)
+  await joinBoardAs(visitor, 'Zoë')
+
+  await test.step('one press lets in all who wait', async () => {
+    await moderator.goto(`/events/${slug}/board`)
+    const waiting = moderator.getByRole('region', { name: 'Waiting to read the notes' })
+    await expect(waiting.getByRole('listitem')).toHaveCount(2)
+    await waiting.getByRole('button', { name: 'Let all in' }).click()
+    for (const one of [page, visitor]) await expect(one.getByText('Half of my team')).toBeVisible()
+    await expect(waiting).toBeHidden()
+  })
+
+  await test.step('the big screen has the room’s link only from Share, and follows Change code', async () => {
+    await moderator.getByRole('button', { name: 'Share' }).click()
+    const opened = moderator.context().waitForEvent('page')
+    await moderator.getByRole('link', { name: 'Open the big screen' }).click()
+    const wall = await opened
+    const shown = wall.locator('.wall-address')
+    await expect(shown).toContainText(/#\w{10}$/)
+    const old = (await shown.textContent()) ?? ''
+
+    await moderator.getByRole('button', { name: 'Change code' }).click()
+    await expect(shown).not.toHaveText(old)
+    await expect(shown).toHaveText((await moderator.locator('a.invite-address').textContent()) ?? '')
+    await wall.goto(`/events/${slug}/board/screen`)
+    await expect(shown).toHaveText(/\/b\/\w{6}$/)
+  })
+
+  await test.step('the link opens the notes to a newcomer, and to an onlooker of the closed board', async () => {
+    const { pathname, hash } = new URL((await moderator.locator('a.invite-address').getAttribute('href')) ?? '')
+    const [newcomer, onlooker] = [
+      await (await browser.newContext({ baseURL: baseURL ?? '' })).newPage(),
+      await (await browser.newContext({ baseURL: baseURL ?? '' })).newPage(),
+    ]
+    await newcomer.goto(pathname + hash)
+    await joinBoardAs(newcomer, 'Yan')
+    await expect(newcomer.getByText('Half of my team')).toBeVisible()
+    await expect(newcomer).toHaveURL(/\/board$/)
+
+    await onlooker.request.post(`/api/boards/${id}/participants`, { data: { id: newId(), name: 'x' } })
+    await moderate({ type: 'set-phase', phase: 'closed' })
+    await onlooker.goto(pathname)
+    await expect(onlooker.getByText('The notes are private, so ask someone')).toBeVisible()
+    await onlooker.goto(pathname + hash)
+    await expect(onlooker.getByText('Half of my team')).toBeAttached()
+    await Promise.all([newcomer.context().close(), onlooker.context().close()])
+  })
+
   await visitor.context().close()
   await moderator.context().close()
 })

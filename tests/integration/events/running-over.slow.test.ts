@@ -18,7 +18,7 @@ import { db, type Tx, transaction } from '#lib/db/client'
 import { renderMarkdown } from '#lib/markdown/render'
 import { stopListening } from '#lib/realtime/notify-and-listen'
 import { singleton } from '#lib/singleton'
-import { accepted, aGuest, aMember, aTopic, codeOf, run, watch } from '#tests/integration/support/board'
+import { accepted, aGuestOfRoom, aMember, aTopic, codeOf, run, watch } from '#tests/integration/support/board'
 import { actorOf } from '#tests/integration/support/closed-meeting'
 import { exported } from '#tests/integration/support/community'
 import { outbox } from '#tests/integration/support/mails'
@@ -71,7 +71,7 @@ async function anEvening() {
     edit: async (fields: object) => editEvent(organizer, id, (await row()).revision, input(fields)),
     publish: async () => accepted(await publishAndSendNow(organizer, id, { markdown: '## Tea', revision: 0 })),
     async lateGuestTakesPart() {
-      const guest = await aGuest(id)
+      const guest = await aGuestOfRoom(id)
       return !accepted(await getBoard(guest, id)).notesWithheld
     },
   }

@@ -89,7 +89,7 @@ it('refuses other roles, the note-taker of another event, and one who was remove
   expect(await getNotes(nora, slug)).toBeNull()
 })
 
-it('opens private notes to a member who claimed the role only if they took part', async () => {
+it('opens private notes to a member who claimed the role only if they read them on the board', async () => {
   const { eventId, organizer, nora } = await aDraft()
   await db().eventRole.updateMany({ data: { accepted: false } })
   expect(codeOf(await getNotesForEditor(nora, eventId))).toBe('ok')
@@ -100,6 +100,8 @@ it('opens private notes to a member who claimed the role only if they took part'
   await db().participant.updateMany({ data: { personId: cy.id, attended: false } })
   expect(codeOf(await getNotesForEditor(cy, eventId))).toBe('not-your-notes')
   await db().participant.updateMany({ data: { attended: true } })
+  expect(codeOf(await getNotesForEditor(cy, eventId))).toBe('not-your-notes')
+  await db().participant.updateMany({ data: { letIn: true } })
   expect(codeOf(await getNotesForEditor(cy, eventId))).toBe('ok')
   valued(await assignRole(organizer, eventId, { role: 'note-taker', email: nora.email }))
   expect(codeOf(await getNotesForEditor(nora, eventId))).toBe('ok')

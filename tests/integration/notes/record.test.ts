@@ -18,6 +18,7 @@ import {
   aBoard,
   accepted,
   aGuest,
+  aGuestOfRoom,
   aMember,
   aTopic,
   codeOf,
@@ -43,7 +44,7 @@ async function aMeetingWith(settings: { notesHidden?: true; chathamHouse?: true;
   const { endsAt } = await db().event.findUniqueOrThrow({ where: { id: eventId } })
   await db().event.update({ where: { id: eventId }, data: { endsAt: fromNow(hour) } })
   accepted(await run(olga.claim, eventId, { type: 'change-settings', settings }))
-  const [zelda, bo] = [await aGuest(eventId, 'Zelda'), await aGuest(eventId, 'Bo')]
+  const [zelda, bo] = [await aGuest(eventId, 'Zelda'), await aGuestOfRoom(eventId, 'Bo')]
   const [topicId, left] = [await aTopic(zelda, eventId, 'Outages'), await aTopic(zelda, eventId, 'Left over')]
   const other = await aTopic(bo, eventId, 'Clocks')
   accepted(await run(zelda, eventId, { type: 'offer-intro', topicId: other }))

@@ -4,6 +4,7 @@ import type { BoardCommandInput } from '#domains/board/model/schema'
 import { boardCommand } from '#domains/board/model/schema'
 import type { Answer } from '#domains/board/store/read'
 import { openBoardStream } from '#domains/board/stream'
+import { admissionCode } from '#domains/board/write/admission-code'
 import { createBoardIfMissing } from '#domains/site/store-create-board'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -39,6 +40,13 @@ export async function aMember(
 export async function aGuest(boardId: string, name = 'Bo'): Promise<Claim> {
   const id = newId()
   accepted(await joinBoard(stranger, boardId, { id, name }, null))
+  return { sessionId: null, guest: id }
+}
+
+/** Creates a guest who has joined by the room's link, and so reads private notes once they take part. */
+export async function aGuestOfRoom(boardId: string, name = 'Bo'): Promise<Claim> {
+  const id = newId()
+  accepted(await joinBoard(stranger, boardId, { id, name, code: admissionCode(boardId, 0) }, null))
   return { sessionId: null, guest: id }
 }
 

@@ -2,6 +2,7 @@ import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
 import { isClosed, meetingOf, tookPart } from '#tests/season/meetings'
 import { boardsIn, editor } from '#tests/season/readings'
+import { standingOf } from '#tests/season/standing'
 import { isHidden } from '#tests/season/who-may-see'
 import { isOwn, type Word, wordsIn } from '#tests/season/words'
 import { isOver, labelOf, type StoredEvent, type World } from '#tests/season/world'
@@ -14,8 +15,9 @@ export function* kept({ world, readings }: Evidence): Iterable<Breach> {
     if (meeting.unmerged.has(user.name)) continue
     if (meeting.opened.has(user.name) && !page.me)
       yield new Breach('Kept: people stay who they were on a board', `${user.label}, ${labelOf(event)}`)
-    // Someone who wrote a note before or after the meeting can't read private notes.
-    const readsNotes = !meeting.notesHidden || tookPart(meeting, user.name)
+    // Someone who wrote a note before or after the meeting, or as an onlooker, can't read private notes.
+    const readsNotes =
+      !meeting.notesHidden || (tookPart(meeting, user.name) && standingOf(world, event, user).ofTheRoom)
     const own = textsOf(world, event).filter((word) => isOwn(user, word) && (word.kind === 'topic' || readsNotes))
     for (const text of missing(world, own, page))
       yield new Breach('Kept: authors reach their words', `${user.label} misses ${text} on ${labelOf(event)}`)

@@ -134,6 +134,11 @@ export const commandRows: Readonly<Record<string, Row>> = {
   'edit-line theirs': { cells: strictly, on: 'discussing', send: ({ theirLine }) => ({ lineId: theirLine, ...line }) },
   'remove-line mine': { cells: participants, on: 'discussing', send: ({ myLine }) => ({ lineId: myLine }) },
   'remove-line theirs': { cells: authors, on: 'discussing', send: ({ theirLine }) => ({ lineId: theirLine }) },
+  // Readers need a live meeting: tested in `onlookers.slow.test`.
+  'let-in': {
+    cells: `not-joined ${'onlooker '.repeat(4)} 200 200`,
+    send: ({ somebody }) => ({ participantIds: [somebody] }),
+  },
   'remove-participant': { cells: moderators, send: ({ somebody }) => ({ participantId: somebody }) },
   'readmit-participant': { cells: refusing('not-removed'), send: ({ somebody }) => ({ participantId: somebody }) },
   'make-moderator': {

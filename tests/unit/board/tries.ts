@@ -222,6 +222,10 @@ function chosenFor(
       return { type, id, name: word }
     case 'attend':
       return { type, id, participantId, occasion: 'meeting' }
+    case 'arrive':
+      return { type, id, participantId, arrival: { belongs: pick % 2 === 0, letIn: pick % 3 === 0 } }
+    case 'let-in':
+      return { type, id, participantIds: [participantId, person((pick + 3) % 8)] }
     case 'list':
     case 'close-for-notes':
     case 'hide-name':

@@ -95,7 +95,8 @@ it.each(['before', 'after'])('counts someone who uses the board again %s the wor
   if (when === 'after') await runDueJobs()
   await aTopic(claim, id, 'Here after all')
 
-  expect(await outcome()).toEqual(present)
+  // Without their seat, they are an onlooker.
+  expect(await outcome()).toEqual({ ...present, readsNotes: false })
 })
 
 it('counts someone who is checked in after all', async () => {

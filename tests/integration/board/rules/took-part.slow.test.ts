@@ -9,9 +9,11 @@ import { getBoardPrivacyInfo } from '#domains/notes/board-privacy'
 import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { accepted, aGuest, aMember, aTopic, codeOf, joins, run, watch } from '#tests/integration/support/board'
+import { accepted, aGuestOfRoom, aMember, aTopic, codeOf, joins, run, watch } from '#tests/integration/support/board'
 import { actorOf } from '#tests/integration/support/closed-meeting'
 import { anEvent, day, fromNow, hour } from '#tests/support/community/factories'
+
+// Everyone here is of the room, so taking part is all that they lack. onlookers.slow.test.ts has the others.
 
 const secret = 'Half of my team has to go'
 
@@ -41,12 +43,13 @@ const aSeat = (eventId: string, personId: string, more: object = {}) =>
 
 it('counts joining and acting during the meeting, also after the event is moved', async () => {
   const { id, topicId, startIn, setPhase, reads, opensPage } = await aPrivateMeeting()
-  const [early, voter, watcher] = [await aGuest(id), await aGuest(id), await aMember('Wes')]
+  const [early, voter, watcher] = [await aGuestOfRoom(id), await aGuestOfRoom(id), await aMember('Wes')]
   accepted(await run(early, id, { type: 'vote', topicId }))
+  await aSeat(id, watcher.personId)
   await startIn(-60_000)
   await opensPage(watcher)
   accepted(await run(voter, id, { type: 'vote', topicId }))
-  const everyone = [await aGuest(id), voter, early, watcher.claim]
+  const everyone = [await aGuestOfRoom(id), voter, early, watcher.claim]
   expect(await Promise.all(everyone.map(reads))).toEqual([true, true, false, false])
   const watched = accepted(await getBoard(watcher.claim, id))
   expect(watched).toMatchObject({ kind: 'participant', notesWithheld: true, people: { length: 5 } })
@@ -59,7 +62,7 @@ it('counts joining and acting during the meeting, also after the event is moved'
 
 it('does not count being done with voting, which an early voter’s page says by itself', async () => {
   const { id, startIn, setPhase, reads } = await aPrivateMeeting()
-  const early = await aGuest(id)
+  const early = await aGuestOfRoom(id)
   await startIn(-60_000)
   await setPhase('voting')
   accepted(await run(early, id, { type: 'set-done', done: true }))
@@ -69,7 +72,7 @@ it('does not count being done with voting, which an early voter’s page says by
 
 it('does not count rating the meeting, or joining again, once the board is closed', async () => {
   const { id, startIn, setPhase, reads } = await aPrivateMeeting()
-  const early = await aGuest(id)
+  const early = await aGuestOfRoom(id)
   await startIn(-60_000)
   await setPhase('closed')
   accepted(await run(early, id, { type: 'rate', value: 5 }))
@@ -80,6 +83,7 @@ it('does not count rating the meeting, or joining again, once the board is close
 it('sends the notes of an early discussion to the open stream of someone who joins it', async () => {
   const { id, setPhase, opensPage } = await aPrivateMeeting()
   const wes = await aMember('Wes')
+  await aSeat(id, wes.personId)
   await setPhase('discussing')
   await opensPage(wes)
   const open = await watch(wes.claim, id)
@@ -96,18 +100,18 @@ it.each([
   [14, true],
 ])('%i minutes before the start, joining and voting count, and the board is live: %s', async (minutes, counts) => {
   const { id, topicId, startIn, reads } = await aPrivateMeeting()
-  const voter = await aGuest(id)
+  const voter = await aGuestOfRoom(id)
   await startIn(minutes * 60_000)
   accepted(await run(voter, id, { type: 'vote', topicId }))
 
-  expect([await reads(voter), await reads(await aGuest(id))]).toEqual([counts, counts])
+  expect([await reads(voter), await reads(await aGuestOfRoom(id))]).toEqual([counts, counts])
   expect(await getPublicTopicsOfEvent(visitor, id)).toMatchObject({ live: counts })
 })
 
 it('does not take voting that starts days ahead for the meeting', async () => {
   const { id, topicId, setPhase, reads } = await aPrivateMeeting()
   await setPhase('voting')
-  const voter = await aGuest(id)
+  const voter = await aGuestOfRoom(id)
   accepted(await run(voter, id, { type: 'vote', topicId }))
 
   expect(await reads(voter)).toBe(false)
@@ -117,7 +121,7 @@ it('does not take voting that starts days ahead for the meeting', async () => {
 it('keeps an early discussion’s notes and takeaways for those in it, until the board is used again', async () => {
   const { id, olga, startIn, setPhase, reads } = await aPrivateMeeting()
   await setPhase('discussing')
-  const early = await aGuest(id)
+  const early = await aGuestOfRoom(id)
   await setPhase('closed')
   accepted(await run(early, id, { type: 'set-takeaway', text: 'Start on time' }))
   await startIn(-60_000)
@@ -132,10 +136,10 @@ it('keeps an early discussion’s notes and takeaways for those in it, until the
 it('gives an early discussion no right to the meeting, and no place in its count', async () => {
   const { id, topicId, startIn, setPhase, reads } = await aPrivateMeeting()
   await setPhase('discussing')
-  const [absent, returning] = [await aGuest(id), await aGuest(id)]
+  const [absent, returning] = [await aGuestOfRoom(id), await aGuestOfRoom(id)]
   await startIn(-60_000)
   await aTopic(returning, id, 'Back again')
-  const newcomer = await aGuest(id)
+  const newcomer = await aGuestOfRoom(id)
   await setPhase('closed')
 
   expect(await Promise.all([absent, returning, newcomer].map(reads))).toEqual([false, true, true])
@@ -147,7 +151,7 @@ it('gives an early discussion no right to the meeting, and no place in its count
 it('keeps the notes and the closing round for those who took part when the meeting runs over', async () => {
   const { id, startIn, setPhase, reads } = await aPrivateMeeting()
   await startIn(5 * 60_000)
-  const punctual = await aGuest(id)
+  const punctual = await aGuestOfRoom(id)
   await startIn(-2 * hour)
   await setPhase('discussing')
   await setPhase('closed')
@@ -159,7 +163,7 @@ it('keeps the notes and the closing round for those who took part when the meeti
 it('ends the acting moderator’s role when the event is postponed', async () => {
   const { id, startIn, reads } = await aPrivateMeeting()
   await startIn(-10 * 60_000)
-  const acting = await aGuest(id)
+  const acting = await aGuestOfRoom(id)
   accepted(await run(acting, id, { type: 'take-over' }))
 
   await startIn(7 * day)
@@ -173,7 +177,7 @@ it.each(['the end', 'publishing'])('shows no notes to someone who joins an open 
   const tree = { type: 'root', children: [] }
   if (after === 'publishing')
     await db().notes.create({ data: { eventId: id, markdown: 'Reviewed.', tree, status: 'published' } })
-  const late = await aGuest(id, 'Anyone')
+  const late = await aGuestOfRoom(id, 'Anyone')
   await aTopic(late, id, 'Let me in')
   expect(codeOf(await run(late, id, { type: 'take-over' }))).toBe('did-not-take-part')
   expect(await reads(late)).toBe(false)
@@ -194,7 +198,7 @@ it('keeps that a guest took part when they sign in', async () => {
   const ana = await aMember('Ana')
   await joins(ana, id)
   await startIn(-60_000)
-  const { guest } = await aGuest(id)
+  const { guest } = await aGuestOfRoom(id)
   await startIn(-day)
   expect(await reads(ana.claim)).toBe(false)
   accepted(await joinBoard({ ...ana.claim, guest }, id, { id: newId(), name: 'Ana', merge: true }, null))
@@ -209,7 +213,7 @@ it('gives the editor the names of walk-ins, of people checked in from the waitli
   await aSeat(id, (await aMember('Canceled')).personId, { status: 'cancelled' })
   await db().eventRole.create({ data: { eventId: id, personId: (await aMember('Sam')).personId, role: 'speaker' } })
   await startIn(-day)
-  await aGuest(id, 'Late')
+  await aGuestOfRoom(id, 'Late')
   const record = await getBoardPrivacyInfo(actorOf(olga, 'organizer'), id)
   expect(record?.names).toEqual(['Dorothy', 'Dot', 'Gustav', 'Olga', 'Sam', 'Wanda'])
 })

@@ -32,10 +32,11 @@ function always(holds: (step: Step) => void): void {
   })
 }
 
-/** The view of someone who takes part. */
+/** The view of someone who takes part, and has a seat. */
 function kindOf(board: Board, { id, moderator }: { id: string; moderator: boolean }) {
   const known = board.participants.get(id)
-  return viewKind(board, { moderator, checkedIn: false, participant: known ? { ...known, attended: true } : null })
+  const participant = known ? { ...known, attended: true } : null
+  return viewKind(board, { moderator, checkedIn: false, belongs: true, participant })
 }
 
 /** What the participant saw before a step. Null for the site's own steps. */
@@ -63,6 +64,7 @@ describe('random histories', () => {
       'set-privacy',
       'attend',
       'list',
+      'arrive',
       'clear-attendance',
     ]
     expect([...refused].sort()).toEqual([...new Set(TYPES)].filter((type) => !never.includes(type)).sort())
@@ -198,7 +200,7 @@ describe('after any history', () => {
     })
   })
 
-  it('a closed board changes only in ratings, takeaways, privacy, names, hidden words, topics to carry over, its deputy, who joins, and by undo or reopening', () => {
+  it('a closed board changes only in ratings, takeaways, privacy, names, hidden words, topics to carry over, its deputy, who joins or is let in, and by undo or reopening', () => {
     const resultOf = (board: Board) => new Map([...countVotes(board)].map(([id, { all }]) => [id, all]))
     const bare = (board: Board, answerId: string | null = null) => ({
       ...board,
@@ -209,9 +211,16 @@ describe('after any history', () => {
     })
     always(({ before, after, command, by }) => {
       if (before.stage !== 'closed' || ['forget', 'undo', 'reopen', 'start-over'].includes(command.type)) return
-      const aboutPeople = ['rename', 'change-name', 'join', 'list', 'claim-guest', 'clear-attendance'].includes(
-        command.type,
-      )
+      const aboutPeople = [
+        'rename',
+        'change-name',
+        'join',
+        'list',
+        'arrive',
+        'let-in',
+        'claim-guest',
+        'clear-attendance',
+      ].includes(command.type)
       const answerId = command.type === 'add-topic-takeaway' ? command.id : null
       const line = command.type === 'remove-line' ? before.lines.get(command.lineId) : undefined
       const takenBackId = line?.kind === 'takeaway' && 'id' in by && line.authorId === by.id ? line.id : null

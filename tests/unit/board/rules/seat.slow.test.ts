@@ -5,7 +5,16 @@ import { privateViewOf, Reader, type Viewer, viewerAccessOf } from '#domains/boa
 import { withoutNamesAndTexts } from '#domains/board/model/board-events'
 import type { Board, Settings } from '#domains/board/model/state'
 import { viewBoard } from '#domains/board/view/view'
+import { readEnv, setEnv } from '#lib/env'
 import { aBoard, act, answer, by, type CommandDraft, command, noon, site, withTopics } from '#tests/unit/board/boards'
+
+// A moderator's private view has the board's code, which comes from the site's key.
+const read = readEnv(
+  {},
+  { secret: 'a-site-key-for-tests-that-is-long', instance: 'test0000', databaseUrl: 'postgres://h/d' },
+)
+if (!read.ok) throw new Error(read.problems.join('\n'))
+setEnv(read.env)
 
 const [bo, mo] = [by('bo'), by('mo')]
 const bosSeat = (seatBrowser: string): BoardActor => ({ id: 'bo', moderator: false, seatBrowser })

@@ -117,6 +117,7 @@ it('takes the largest text that needs no more pages than the smallest', () => {
 })
 
 it.each([
+  ['https://example.org/b/7XK2QD#BM8VG76M5D', ['example.org', '/b/7XK2QD', '#BM8VG76M5D']],
   ['http://192.168.178.20:34567/b/7XK2QD', ['192.168.178.20:34567', '/b/7XK2QD']],
   [
     'https://distributed-systems.example.org:8443/b/7XK2QD',
