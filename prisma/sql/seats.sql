@@ -1,11 +1,13 @@
--- Makes open boards check a guest again whose seat or check-in has changed (lib/domains/board/live/hub.ts).
+-- Makes open boards check a guest again whose seat, check-in or role has changed (lib/domains/board/live/hub.ts).
 CREATE FUNCTION seat_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  PERFORM pg_notify('quorum_person', OLD."personId"::text)
-     FROM "Participant" WHERE "boardId" = OLD."eventId" AND "personId" = OLD."personId";
+  PERFORM pg_notify('quorum_person', "personId"::text) FROM "Participant"
+    WHERE "boardId" = coalesce(OLD."eventId", NEW."eventId") AND "personId" = coalesce(OLD."personId", NEW."personId");
   RETURN NULL;
 END $$;
-CREATE TRIGGER seat_changed AFTER DELETE OR UPDATE OF "status", "generation", "cameAt" ON "Rsvp"
+CREATE TRIGGER seat_changed AFTER INSERT OR DELETE OR UPDATE OF "status", "generation", "cameAt" ON "Rsvp"
+  FOR EACH ROW EXECUTE FUNCTION seat_changed();
+CREATE TRIGGER seat_changed AFTER INSERT OR DELETE OR UPDATE OF "accepted" ON "EventRole"
   FOR EACH ROW EXECUTE FUNCTION seat_changed();
 
 -- Records when a guest got their seat, whichever command gave it.

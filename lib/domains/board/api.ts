@@ -97,7 +97,7 @@ export const commandBoard = operation({
   tag: 'boards',
   access: 'participants',
   summary:
-    'Sends a participant’s command. Those that run the meeting are for its moderators. Idempotent: a repeat with the same id and body gets the first answer. An acting moderator gets `stays-private` only if the command makes the event less private, so unchanged values can be sent again. From a day after the event, an open board answers `event-over` to all but organizers and appointed moderators, whatever its `proposing` and `voting` say. Authors can still withdraw their texts.',
+    'Sends a participant’s command. Those that run the meeting are for its moderators. Idempotent: a repeat with the same id and body gets the first answer. An acting moderator gets `stays-private` only if the command makes the event less private, so unchanged values can be sent again. From a day after the event, an open board answers `event-over` to all but organizers and appointed moderators, whatever its `proposing` and `voting` say. Authors can still withdraw their texts. Someone who may not read private notes gets `onlooker` for `let-in`, and for `take-over` once the board has notes.',
   params: boardParams,
   body: boardCommand,
   examples: [

@@ -1,5 +1,4 @@
-import { readPrivacy } from '#domains/board/privacy'
-import { seesNotes, viewKind } from '#domains/board/rules/policy'
+import { mayReadBoardNotes } from '#domains/board/queries-readers'
 import { maySeeEvent } from '#domains/events/policy'
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
@@ -20,7 +19,7 @@ export async function isNoteTaker(actor: Actor, eventId: string): Promise<boolea
 
 /**
  * Checks that a person may edit an event's draft notes as its note-taker. Any member can claim that role, so if the
- * board's notes are private, a self-appointed note-taker must have taken part in the event to see the draft.
+ * board's notes are private, a self-appointed note-taker sees the draft only if they can read them on the board.
  */
 export async function checkMayEditAsNoteTaker(tx: Tx, eventId: string, personId: string): Promise<Result<null>> {
   const role = await findNoteTakerRole(tx, eventId, personId)
@@ -28,20 +27,9 @@ export async function checkMayEditAsNoteTaker(tx: Tx, eventId: string, personId:
   if (role.accepted || (await mayReadBoardNotes(tx, eventId, personId))) return ok(null)
   return refuse(
     t(
-      'This event’s notes are for people who took part. You can edit them once you have, or if an organizer gives you the role.',
+      'This event’s notes are private. You can edit them once you can read them on the board, or if an organizer gives you the role.',
     ),
   )
-}
-
-async function mayReadBoardNotes(tx: Tx, eventId: string, personId: string): Promise<boolean> {
-  const settings = await readPrivacy(tx, eventId)
-  const joined = await tx.participant.findFirst({ where: { boardId: eventId, personId } })
-  const checkIns = await tx.rsvp.count({
-    where: { eventId, personId, cameAt: { not: null }, event: { checkInsRead: true } },
-  })
-  const participant = joined && { attended: joined.attended, removedAt: joined.removedAt?.getTime() ?? null }
-  const kind = viewKind({ stage: 'closed', settings }, { moderator: false, checkedIn: checkIns > 0, participant })
-  return seesNotes({ settings }, kind)
 }
 
 /** Whether the actor may open the editor of an event's notes, and save a draft. */

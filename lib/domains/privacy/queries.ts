@@ -1,4 +1,5 @@
 import { closingRoundTitle } from '#domains/board/model/state'
+import { mayReadBoardNotes } from '#domains/board/queries-readers'
 import { guestState } from '#domains/events/rules-guest-state'
 import { translateMailError, withTranslatedError } from '#domains/mail/stored-errors'
 import { findUnsubscribedAt } from '#domains/people/subscriptions/store'
@@ -62,7 +63,9 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
     const eventInvitations = await store.readEventInvitations(tx, person.email)
     const invitedTo = eventInvitations.filter(({ announced }) => announced).map(({ eventId }) => eventId)
     const boards = await store.readBoardParticipations(tx, actor.id)
-    const records = await store.readPersonBoardContributions(tx, actor.id)
+    const readableIds: string[] = []
+    for (const { boardId } of boards) if (await mayReadBoardNotes(tx, boardId, actor.id)) readableIds.push(boardId)
+    const records = await store.readPersonBoardContributions(tx, actor.id, readableIds)
     const titleOf = visibleTopicTitleFor(actor.id)
     const carried = boards.flatMap(({ topics }) => topics.flatMap(({ carriedBoardId }) => carriedBoardId ?? []))
     const meetings = await store.readEventsById(tx, carried)

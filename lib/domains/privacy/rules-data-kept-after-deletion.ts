@@ -100,6 +100,10 @@ export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
     ],
   },
   {
+    what: t('For each board: whether you were let in to its private notes, and whether you had a seat or a role.'),
+    columns: ['Participant.letIn', 'Participant.belonged'],
+  },
+  {
     what: t(
       'Which table you chose, whether your hand is up, how often it was your turn to speak, whether you were done voting, and how you rated the event.',
     ),

@@ -150,6 +150,8 @@ export async function readBoardParticipations(tx: Tx, personId: string) {
       listed: true,
       attended: true,
       attendedEarly: true,
+      letIn: true,
+      belonged: true,
       moderates: true,
       done: true,
       handAt: true,
@@ -221,10 +223,14 @@ const topicsReadableBy = (personId: string) => ({
   ],
 })
 
-/** What a person did on each board, by board id. Hidden and removed action items are left out. */
+/**
+ * What a person did on each board, by board id. Hidden and removed action items are left out.
+ * @param readableIds - the boards whose notes they may read; on others, they get only the action items that they wrote
+ */
 export async function readPersonBoardContributions(
   tx: Tx,
   personId: string,
+  readableIds: readonly string[],
 ): Promise<ReadonlyMap<string, BoardRecord>> {
   const mine = await tx.participant.findMany({ where: { personId }, select: { boardId: true, id: true } })
   const commands = await tx.boardCommand.findMany({
@@ -242,7 +248,11 @@ export async function readPersonBoardContributions(
       hidden: false,
       removed: false,
       topic: topicsReadableBy(personId),
-      OR: mine.map(({ boardId, id }) => ({ boardId, ownerId: id })),
+      OR: mine.map(({ boardId, id }) => ({
+        boardId,
+        ownerId: id,
+        ...(!readableIds.includes(boardId) && { authorId: id }),
+      })),
     },
     select: { boardId: true, text: true, due: true },
     orderBy: [{ boardId: 'asc' }, { position: 'asc' }],

@@ -125,7 +125,9 @@ const boardSettings = {
   },
   notesHidden: {
     ...flagOfEvent,
-    input: yesOrNo.describe('Whether only people who took part can read the board’s notes.'),
+    input: yesOrNo.describe(
+      'Whether the board’s notes are private: only for people who took part, and have a seat, a check-in, a role or the room’s link, or were let in.',
+    ),
     initial: false,
   },
   chathamHouse: {

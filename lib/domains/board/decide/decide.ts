@@ -55,6 +55,7 @@ import {
 } from './discussion.ts'
 import { editLine, editTopic } from './edits.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
+import { letIn, recordArrival } from './let-in.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withModeratorLogEntry } from './moderator-log.ts'
 import { decideMoveVotes } from './move-votes.ts'
 import {
@@ -221,6 +222,8 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
       return ok(markAttended(board, command.participantId, command.occasion, at))
     case 'list':
       return ok(markBoardOpened(board, command.participantId, at))
+    case 'arrive':
+      return ok(recordArrival(board, command.participantId, command.arrival, at))
     case 'moderator-back':
       return decideEndActingModerator(board, command, at)
     case 'meeting-started':
@@ -371,6 +374,8 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
       return [{ type: mine ? 'line-removed' : 'line-taken', lineId: command.lineId, at }]
     }
 
+    case 'let-in':
+      return letIn(board, command.participantIds, at)
     case 'remove-participant':
       return removeParticipant(board, command.participantId, command.words === true, at)
     case 'readmit-participant':

@@ -14,6 +14,7 @@ import {
 import { hasRoomForGuest } from '#domains/board/rules/limits'
 import type { Occasion } from '#domains/board/rules/meeting-time'
 import { ok, type Result } from '#lib/result'
+import type { Arrival } from './let-in.ts'
 
 /** Commands that only the site sends. In them, `hidden` means that an organizer has hidden the person's name. */
 export type SystemCommand =
@@ -29,6 +30,7 @@ export type SystemCommand =
   | { type: 'claim-guest'; id: Id; guestId: Id; personId: Id; name: string; hidden?: boolean }
   | { type: 'attend'; id: Id; participantId: Id; occasion: Occasion }
   | { type: 'list'; id: Id; participantId: Id }
+  | { type: 'arrive'; id: Id; participantId: Id; arrival: Arrival }
   | { type: 'hide-name' | 'restore-name'; id: Id; participantId: Id }
   | { type: 'rename'; id: Id; participantId: Id; name: string }
   | { type: 'forget'; id: Id; participantIds: readonly Id[]; words: boolean; copies?: readonly Id[] }
@@ -46,6 +48,7 @@ export const SYSTEM_COMMANDS = {
     'admit-seat': true,
     attend: true,
     list: true,
+    arrive: true,
     'claim-guest': true,
     'move-votes': true,
     'hide-name': true,

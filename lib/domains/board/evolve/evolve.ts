@@ -190,8 +190,12 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return {
         ...board,
         deputy: null,
-        participants: mapValues(board.participants, (one) => ({ ...one, ...NOT_ATTENDED })),
+        participants: mapValues(board.participants, (one) => ({ ...one, ...NOT_ATTENDED, letIn: false })),
       }
+    case 'let-in':
+      return withParticipant(board, event.participantId, { letIn: true })
+    case 'belonging-noted':
+      return withParticipant(board, event.participantId, { belonged: event.belongs })
     case 'listed':
       return withParticipant(board, event.participantId, { listed: true })
     case 'guest-renamed': {
@@ -297,6 +301,8 @@ const NEW_PARTICIPANT = {
   moderates: false,
   attended: false,
   attendedEarly: false,
+  letIn: false,
+  belonged: false,
   listed: false,
   done: false,
   handAt: null,
@@ -347,12 +353,13 @@ function mergeGuestIntoMember(board: Board, guestId: Id, memberId: Id, at: numbe
     removedAt: at,
   })
   const rating = board.participants.get(memberId)?.rating ?? board.participants.get(guestId)?.rating ?? null
-  const either = (field: 'attended' | 'attendedEarly' | 'listed') =>
+  const either = (field: 'attended' | 'attendedEarly' | 'letIn' | 'listed') =>
     [memberId, guestId].some((id) => board.participants.get(id)?.[field])
   const both = withParticipant(gone, memberId, {
     rating,
     attended: either('attended'),
     attendedEarly: either('attendedEarly'),
+    letIn: either('letIn'),
     listed: either('listed'),
   })
   const joined = isFinal && !takesBallot ? withoutSpeakerAndDeputy(both, guestId) : withoutRolesAndVotes(both, guestId)

@@ -197,7 +197,8 @@ export class Hub {
     if (!who || (who.seat && !before?.seat)) return room.dismiss(reader, 'signed-out')
 
     reader.viewer = { ...reader.viewer, who }
-    if (before?.moderator !== who.moderator || before.checkedIn !== who.checkedIn) room.refreshAccess()
+    const facts = ['moderator', 'checkedIn', 'belongs', 'membersOnly'] as const
+    if (facts.some((fact) => before?.[fact] !== who[fact])) room.refreshAccess()
   }
 }
 

@@ -3,15 +3,15 @@ import { rowsOfAuthor } from '#domains/board/model/immutable-maps'
 import { type Board, findClosingTakeaway, type Id, type Participant } from '#domains/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#domains/board/model/tables'
 import { countRemovedTopics, remainingLineQuotaOf } from '#domains/board/rules/limits'
-import { moderatesThisBoard, type ViewKind, viewKind } from '#domains/board/rules/policy'
+import { moderatesThisBoard, seesCode, type ViewKind, viewKind } from '#domains/board/rules/policy'
 import { boardAsSeatKnowsIt } from '#domains/board/rules/seat'
 import type { Identity } from '#domains/board/store/identities'
 import { ownChathamHouseItemIds } from '#domains/board/view/chatham-house'
 import { hiddenTextsCacheKey } from '#domains/board/view/hidden-texts'
 import { secretTopicsCacheKey } from '#domains/board/view/secret-topics'
-import type { Me } from '#domains/board/view/view'
-import { privateViewWithAdmissionCode } from '#domains/board/write/admission-code'
-import { seatBrowserOf } from '#domains/board/write/identity-of-claim'
+import { type Me, privateViewOfParticipant } from '#domains/board/view/view'
+import { admissionCode } from '#domains/board/write/admission-code'
+import { attendeeOf, seatBrowserOf } from '#domains/board/write/identity-of-claim'
 import { encodeFrame, type StreamEndReason } from './server-sent-events.ts'
 
 /** The output of a stream. `backlog` is how many bytes the client has not received yet; `drop` discards them. */
@@ -25,6 +25,7 @@ export type ViewerAccess = {
   kind: ViewKind
   moderator: boolean
   checkedIn: boolean
+  seesCode: boolean
   participant: Participant | undefined
   seatBrowser: string | null
 }
@@ -45,9 +46,10 @@ export function viewerAccessOf(board: Board, viewer: Viewer, over: boolean): Vie
   const seatBrowser = seatBrowserOf(viewer, who)
   const moderator = who?.moderator === true || moderatesThisBoard(board, participant, seatBrowser)
   const checkedIn = who?.checkedIn === true
-  const kind = viewKind(board, { moderator, participant: participant ?? null, checkedIn }, over)
+  const standing = { ...attendeeOf(who, participant), moderator, membersOnly: who?.membersOnly === true }
+  const kind = viewKind(board, standing, over)
 
-  return { participant, moderator, checkedIn, kind, seatBrowser }
+  return { participant, moderator, checkedIn, kind, seesCode: seesCode(board.settings, standing), seatBrowser }
 }
 
 /** What only this viewer sees, such as their own votes. Null if they have not joined. */
@@ -56,8 +58,14 @@ export function privateViewOf(boardId: Id, board: Board, access: ViewerAccess): 
   if (!participant) return null
 
   const known = boardForPrivateView(board, access)
-  const me = privateViewWithAdmissionCode(boardId, known, participant.id, moderator, checkedIn)
-  return me && me.rating !== participant.rating ? { ...me, ratedElsewhere: true } : me
+  const me = privateViewOfParticipant(known, participant.id, moderator, checkedIn)
+  if (!me) return null
+
+  return {
+    ...me,
+    ...(access.seesCode && { code: admissionCode(boardId, board.codeNumber) }),
+    ...(me.rating !== participant.rating && { ratedElsewhere: true }),
+  }
 }
 
 function boardForPrivateView(board: Board, { participant, seatBrowser }: ViewerAccess): Board {
@@ -157,6 +165,7 @@ export class Reader {
       round,
       moderator,
       this.access.checkedIn,
+      this.access.seesCode,
       board.codeNumber,
       removed,
       ...left,

@@ -20,7 +20,8 @@ type PlainEvent =
   | { type: 'guest-merged'; guestId: Id; participantId: Id }
   | { type: 'votes-moved'; guestId: Id; participantId: Id }
   | { type: 'guest-renamed'; participantId: Id; name: string }
-  | { type: 'attended' | 'attended-early' | 'attendance-taken-back' | 'listed'; participantId: Id }
+  | { type: 'attended' | 'attended-early' | 'attendance-taken-back' | 'listed' | 'let-in'; participantId: Id }
+  | { type: 'belonging-noted'; participantId: Id; belongs: boolean }
   /** Updates `Participant.writtenIn`. Without a browser, it removes the keys. */
   | { type: 'written-in'; participantId: Id; keys: readonly string[]; browser?: string | null }
   | { type: 'participant-removed'; participantId: Id }

@@ -13,6 +13,7 @@ export const refusalMessages = perLanguage(
       ],
       'removed-from-board': ['forbidden', t('A moderator removed you from this board. You can still follow along.')],
       'did-not-take-part': ['forbidden', t('This event is over. Only people who took part can do that.')],
+      onlooker: ['forbidden', t('Only people who can read this board’s notes can do that.')],
       'board-locked': [
         'forbidden',
         t('The moderator locked this board, so no one new can join. You can still follow along.'),

@@ -5,17 +5,21 @@ import { findUrls, missingUrlMessage, withCleanUrls } from '#lib/markdown/urls'
 import { paths } from '#lib/paths'
 import { hasVisibleText, id, label, prose } from '#lib/text/schemas'
 import { type LazyText, t, tField, tLater } from '#lib/translation/t'
-import { MAX_TABLES } from './state.ts'
+import { withoutRoomCodes } from './room-link.ts'
+import { MAX_LET_IN, MAX_TABLES } from './state.ts'
 import { TEXT_LIMITS } from './text-limits.ts'
 
-const title = label(tField('The title'), TEXT_LIMITS.title)
-const details = prose(tField('The details'), TEXT_LIMITS.details).refine((text) => !isTooSlowToParse(text), {
-  error: tLater('The details have too many brackets or marks inside each other. Remove some.'),
-})
+const title = label(tField('The title'), TEXT_LIMITS.title).overwrite(withoutRoomCodes)
+const details = prose(tField('The details'), TEXT_LIMITS.details)
+  .refine((text) => !isTooSlowToParse(text), {
+    error: tLater('The details have too many brackets or marks inside each other. Remove some.'),
+  })
+  .overwrite(withoutRoomCodes)
 const oneLine = (name: LazyText) =>
   prose(name, TEXT_LIMITS.note, 'one')
     .refine(hasVisibleText, { error: () => t('{field} is missing.', { field: name() }) })
     .overwrite(withCleanUrls)
+    .overwrite(withoutRoomCodes)
 const lineText = oneLine(tField('The note'))
 const lineKind = z.enum(['note', 'takeaway', 'decision', 'action', 'link'], { error: tLater('Choose a kind of note.') })
 
@@ -30,7 +34,7 @@ const MISSING_URL = { path: ['text'], error: missingUrlMessage }
 
 export const dueDate = z.iso.date({ error: tLater('Write the date like 2026-11-30.') })
 
-export const participantName = label(tField('The name'), 60)
+export const participantName = label(tField('The name'), 60).overwrite(withoutRoomCodes)
 
 export const boardParams = z.object({
   boardId: z.uuid().toLowerCase().describe('The `id` of the event. Every event has one board.'),
@@ -59,7 +63,9 @@ export const participantBody = z.strictObject({
     .string()
     .max(40, { error: tLater('That’s too long. The limit is {max} characters.', { max: 40 }) })
     .optional()
-    .describe('The admission code, if the board requires one.'),
+    .describe(
+      'The board’s secret code, from the fragment of the room’s link. It opens private notes, also for a participant who has joined before. A wrong one is refused only if the board requires the code.',
+    ),
   joinToken: z
     .string()
     .max(200, { error: tLater('That’s too long. The limit is {max} characters.', { max: 200 }) })
@@ -288,6 +294,9 @@ export const boardCommand = z.discriminatedUnion(
       .describe('An action keeps its `ownerId` and `due` if they are left out. Null clears them.'),
     z.strictObject({ id, lineId: id, type: z.literal('remove-line') }),
 
+    z
+      .strictObject({ id, type: z.literal('let-in'), participantIds: z.array(id).min(1).max(MAX_LET_IN) })
+      .describe('Lets onlookers read private notes. Anyone who reads them can send it. It has no `undo`.'),
     z.strictObject({
       ...personRef,
       type: z.literal('remove-participant'),

@@ -28,6 +28,9 @@ export type TableState = { current: Current | null; speakerId: Id | null }
 
 export const MAX_TABLES = 12
 
+/** How many people one press lets in. */
+export const MAX_LET_IN = 200
+
 /** The initial state of tables 2 to 12. Every board has them from the start, because undo can't remove new rows. */
 export const IDLE_TABLES: ReadonlyMap<Id, TableState> = new Map(
   Array.from({ length: MAX_TABLES - 1 }, (_, at) => [String(at + 2), { current: null, speakerId: null }]),
@@ -146,6 +149,10 @@ export type Participant = {
   attended: boolean
   /** They did so in a discussion before the meeting. That shows them its notes, but puts them in no count. */
   attendedEarly: boolean
+  /** They came by the room's link, or a reader let them in. This lasts, unlike a seat or a role. */
+  letIn: boolean
+  /** They had a seat, a check-in or a role when they last joined. It only keeps them off the list of those who wait. */
+  belonged: boolean
   /**
    * Whether the participant has opened the board. Under the Chatham House Rule, only those who have are listed. The
    * others can only have joined by proposing a topic, so listing them would reveal them as authors.

@@ -107,6 +107,8 @@ const ACCESS = {
   'edit-line': { by: 'participants' },
   'remove-line': { by: 'participants', closed: true, resting: true, locksEvent: true },
 
+  // Only for those who read private notes: write/command-batch.ts checks that.
+  'let-in': { by: 'participants', logged: true, closed: true, noUndo: 'skip' },
   'remove-participant': { by: 'moderators', logged: true },
   'readmit-participant': { by: 'moderators', logged: true },
   'make-moderator': { by: 'moderators', logged: true },

@@ -20,6 +20,11 @@ export function checkCallOnSpeaker(
   return (person.table ?? 1) === table ? null : 'sits-elsewhere'
 }
 
+/** Some of those whom the sender saw may have left since. */
+export function checkLetIn(situation: Situation, ids: readonly Id[]): RefusalCode | null {
+  return ids.some((id) => situation.person(id)) ? null : 'no-such-participant'
+}
+
 export function checkRemoveParticipant(situation: Situation, id: Id): RefusalCode | null {
   const person = situation.person(id)
   if (!person) return 'no-such-participant'

@@ -1,19 +1,52 @@
-import type { Participant, Privacy, Settings, Stage } from '#domains/board/model/state'
+import type { Board, Participant, Privacy, Settings, Stage } from '#domains/board/model/state'
 import { admitsNoMore } from '#domains/site/rules-inherited-privacy'
 import { writtenKeys } from './seat.ts'
 
-/** The views of a board. An onlooker has joined but has not taken part, and gets the participants' view without notes. */
+/** The views of a board. An onlooker has joined but may not read its private notes, and gets the participants' view without them. */
 export type ViewKind = 'public' | 'onlooker' | 'participant' | 'moderator'
 
 /** A person's attendance at a meeting: whether they were checked in, and their participant on its board, if any. */
 export type Attendee = {
   checkedIn: boolean
-  participant: { removedAt: number | null; attended: boolean; attendedEarly?: boolean } | null
+  /** They have a seat, or a role that an organizer gave them, or the site is for members only. */
+  belongs?: boolean
+  participant: { removedAt: number | null; attended: boolean; attendedEarly?: boolean; letIn?: boolean } | null
 }
 
 /** Whether someone was checked in at a meeting, or joined or used its board during it or an early discussion. */
 export function tookPart({ checkedIn, participant }: Attendee): boolean {
   return checkedIn || participant?.attended === true || participant?.attendedEarly === true
+}
+
+/** Whether someone has a right to private notes once they take part. Anyone can type a name, so that gives none. */
+export function isOfTheRoom({ checkedIn, belongs, participant }: Attendee): boolean {
+  return checkedIn || belongs === true || participant?.letIn === true
+}
+
+/** Who reads private notes, besides moderators. Every view, file and email with a board's notes goes by this. */
+export function readsPrivateNotes(attendee: Attendee): boolean {
+  const isRemoved = attendee.participant !== null && attendee.participant.removedAt !== null
+  return !isRemoved && tookPart(attendee) && isOfTheRoom(attendee)
+}
+
+/** Whether a participant takes part as an onlooker, as far as the board knows. */
+export function waitsToBeLetIn(board: Pick<Board, 'settings' | 'deputy'>, participant: Participant): boolean {
+  if (!board.settings.notesHidden || moderatesThisBoard(board, participant)) return false
+
+  const attendee = { checkedIn: false, belongs: participant.belonged, participant }
+  return participant.removedAt === null && tookPart(attendee) && !isOfTheRoom(attendee)
+}
+
+/**
+ * Whether a viewer gets the board's secret code, to pass on the room's link. Public notes give no one the code, since they
+ * may become private later. On a site for members only, it has no use but joining.
+ */
+export function seesCode(
+  { admission }: Settings,
+  viewer: Attendee & { moderator: boolean; membersOnly: boolean },
+): boolean {
+  if (admission === 'code') return viewer.moderator
+  return !viewer.membersOnly && (viewer.moderator || readsPrivateNotes(viewer))
 }
 
 export function isPrivate({ notesHidden, chathamHouse }: Privacy): boolean {
@@ -38,7 +71,8 @@ export function viewKind(
   const { participant } = viewer
   if (viewer.moderator) return 'moderator'
   if (participant && participant.removedAt !== null) return 'public'
-  if (tookPart(viewer)) return participant || settings.notesHidden ? 'participant' : 'public'
+  if (tookPart(viewer) && settings.notesHidden) return readsPrivateNotes(viewer) ? 'participant' : 'onlooker'
+  if (tookPart(viewer)) return participant ? 'participant' : 'public'
   if (!participant || ((over || stage === 'closed') && isPrivate(settings))) return 'public'
   return settings.notesHidden ? 'onlooker' : 'participant'
 }

@@ -18,6 +18,7 @@ import { isKeptForNotes, isUntouched } from './going-back.ts'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import {
   checkCallOnSpeaker,
+  checkLetIn,
   checkMakeModerator,
   checkRaiseOrLowerHand,
   checkRemoveParticipant,
@@ -159,6 +160,8 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'remove-line':
       return checkRemoveLine(situation, command, now)
 
+    case 'let-in':
+      return checkLetIn(situation, command.participantIds)
     case 'remove-participant':
       return checkRemoveParticipant(situation, command.participantId)
     case 'readmit-participant':

@@ -13,6 +13,9 @@ export type Identity = {
   /** The person has a confirmed RSVP for the event. */
   going: boolean
   checkedIn?: boolean
+  /** See `Attendee`. */
+  belongs?: boolean
+  membersOnly?: boolean
   /** The person's RSVP still awaits an organizer's approval. */
   unapproved?: boolean
   nameHidden: boolean
@@ -40,6 +43,7 @@ export function identityRowsSql(boardId: Id, ids: readonly Id[]): Prisma.Sql {
       p."role" = 'organizer' OR m."personId" IS NOT NULL AS "moderator",
       r."status" IS NOT DISTINCT FROM 'going' AS "going", r."awaitsApproval" IS TRUE AS "unapproved",
       r."cameAt" IS NOT NULL AND e."checkInsRead" AS "checkedIn", p."nameHidden",
+      belongs_to_room(${boardId}::uuid, p."id") AS "belongs", EXISTS (SELECT FROM "Site" WHERE "access" = 'members') AS "membersOnly",
       e."overAt" + ${staysOpenMs}::int * interval '1 millisecond' <= clock_timestamp() AS "expired"
     FROM (
       SELECT "id", "personId", NULL::int AS "generation" FROM "Session"

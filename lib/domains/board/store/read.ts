@@ -37,8 +37,16 @@ export type AcceptedCommand = { participantId: Id | null; bodyHash: string; answ
 /**
  * The answer to an accepted command. `participantId` is the sender, or null if the server sent the command itself.
  * `joined` is set only in the first answer to a join, not on retries. `seatBrowser` answers a join with a seat, for its cookie.
+ * `wrongCode` marks a join that needed no code, and had a wrong one.
  */
-export type Answer = { version: number; participantId: Id | null; guest: boolean; joined?: true; seatBrowser?: string }
+export type Answer = {
+  version: number
+  participantId: Id | null
+  guest: boolean
+  joined?: true
+  seatBrowser?: string
+  wrongCode?: true
+}
 
 /** Locks a board until commit. False if there is no such board. Every change to a board needs this lock. */
 export async function lockBoard(tx: Tx, boardId: Id): Promise<boolean> {

@@ -56,6 +56,8 @@ export const participantTable: SqlTable<Participant> = {
     moderates: 'boolean',
     attended: 'boolean',
     attendedEarly: 'boolean',
+    letIn: 'boolean',
+    belonged: 'boolean',
     votesMoved: 'boolean',
     listed: 'boolean',
     done: 'boolean',

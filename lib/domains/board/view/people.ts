@@ -7,7 +7,7 @@ import {
   type Topic,
 } from '#domains/board/model/state'
 import { tableNumberOf } from '#domains/board/model/tables'
-import type { ViewKind } from '#domains/board/rules/policy'
+import { seesNotes, type ViewKind, waitsToBeLetIn } from '#domains/board/rules/policy'
 import { siteLanguage } from '#lib/language'
 import { byName } from '#lib/text/unicode'
 import { maskIfHidden } from './hidden-texts.ts'
@@ -31,11 +31,26 @@ export function viewPeople(board: Board, kind: ViewKind, seated: boolean): Peopl
 
   const views = cache.get(participants) ?? {}
   cache.set(participants, views)
-  const key = `${kind} ${seated} ${settings.chathamHouse} ${siteLanguage()} ${omitted}`
-  views[key] ??= settings.chathamHouse
-    ? peopleUnderChathamHouse([...participants.values()], kind, seated)
-    : peopleExcept(omitted, [...participants.values()], kind, seated)
+  const key = `${kind} ${seated} ${settings.chathamHouse} ${settings.notesHidden} ${board.deputy?.id} ${siteLanguage()} ${omitted}`
+  views[key] ??= withWaitingMarked(
+    settings.chathamHouse
+      ? peopleUnderChathamHouse([...participants.values()], kind, seated)
+      : peopleExcept(omitted, [...participants.values()], kind, seated),
+    board,
+    kind,
+  )
   return views[key]
+}
+
+/** Only those who can let people in learn who waits. */
+function withWaitingMarked(shown: People, board: Board, kind: ViewKind): People {
+  if (!seesNotes(board, kind)) return shown
+
+  const people = shown.people.map((person): PersonView => {
+    const participant = board.participants.get(person.id)
+    return participant && waitsToBeLetIn(board, participant) ? { ...person, waits: true } : person
+  })
+  return { ...shown, people }
 }
 
 /**

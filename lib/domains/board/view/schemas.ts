@@ -130,6 +130,7 @@ const person = z.strictObject({
   name: z.string(),
   guest: z.boolean().describe('True only for those who joined with neither a seat nor a session.'),
   moderates: flag,
+  waits: flag.describe('They take part, but can’t read the private notes. Only for those who can. See `let-in`.'),
   hand: count.exactOptional().describe('Their place in the speaking queue of their table, from 1.'),
   table: count.exactOptional().describe('The table that they chose. Missing on a closed board.'),
   hidden: flag,
@@ -190,13 +191,14 @@ const boardView = z.strictObject({
     hands: count,
     topics: count,
     text: count.describe('The length of all texts on the board, including hidden ones.'),
+    withheld: count.exactOptional().describe('With `notesWithheld`: how many notes the board has, if any.'),
   }),
   topics: z.array(topic).describe('In the order in which they are shown.'),
   lines: z.array(line).describe('The notes of all topics.'),
   closing: z.array(takeaway).exactOptional().describe('The takeaways of the closing round. Missing if there are none.'),
   notesWithheld: z
     .boolean()
-    .describe('Whether `lines` is empty and `closing` is missing because notes are only for people who took part.'),
+    .describe('Whether `lines` is empty and `closing` is missing because this viewer may not read the private notes.'),
   people: z.array(person),
   acts: z.array(act).describe('The moderator log, oldest first.'),
   undoable: id.nullable().describe('The entry of the moderator log that can be undone now.'),
@@ -239,7 +241,12 @@ const me = z.strictObject({
   rating: z.int().min(1).max(5).nullable().describe('Their rating of the meeting.'),
   ratedElsewhere: flag.describe('They rated it in another browser, and aren’t signed in here, so `rating` is null.'),
   takeaway: z.strictObject({ id, text: z.string() }).exactOptional().describe('Their takeaway of the closing round.'),
-  code: z.string().exactOptional().describe('The admission code, if the board requires one. Only for moderators.'),
+  code: z
+    .string()
+    .exactOptional()
+    .describe(
+      'The secret code of the room’s link. For moderators, and for those who would read private notes, unless the board requires it for joining. On a site for members only, only in that case.',
+    ),
   hidden: z
     .array(ownHidden)
     .exactOptional()

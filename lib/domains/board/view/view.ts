@@ -28,6 +28,8 @@ export function viewBoard(board: Board, kind: ViewKind, cancelled = false): Boar
   const { people, removed, counts, done } = viewPeople(board, kind, split)
   const topics = viewTopics(board, kind, cancelled, split ? assignTopicsToTables(board) : null)
   const closing = viewClosingRound(board, kind)
+  const notesWithheld = !seesNotes(board, kind)
+  const withheld = notesWithheld ? board.lines.size : 0
   return {
     version: board.version,
     stage: cancelled ? 'closed' : board.stage,
@@ -46,11 +48,11 @@ export function viewBoard(board: Board, kind: ViewKind, cancelled = false): Boar
     cancelled,
     current: cancelled ? null : board.current,
     round: viewThumbVote(board, kind, 1),
-    counts: { ...counts, topics: topics.length, text: boardSizeOf(board).text },
+    counts: { ...counts, topics: topics.length, text: boardSizeOf(board).text, ...(withheld > 0 && { withheld }) },
     topics,
     lines: viewLines(board, kind),
     ...(closing.length > 0 && { closing }),
-    notesWithheld: !seesNotes(board, kind),
+    notesWithheld,
     people,
     acts: viewModeratorLog(board, kind, over),
     undoable: undoableActionId(board),

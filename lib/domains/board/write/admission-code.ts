@@ -1,10 +1,9 @@
-import type { Board, Id } from '#domains/board/model/state'
-import { type Me, privateViewOfParticipant } from '#domains/board/view/view'
+import type { Id } from '#domains/board/model/state'
 import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import { codeAlphabet } from '#lib/ids'
 
 // A board has two codes. The join code in its short address is public and leads to the board. The admission code is
-// secret and lets people take part, if the board requires it.
+// secret. It opens private notes, and lets people join if the board requires it.
 
 /** Normalizes a code as typed: case, spaces and dashes do not matter. */
 export function normalizeBoardCode(typed: string): string {
@@ -25,17 +24,4 @@ export function admissionCode(boardId: Id, codeNumber: number): string {
 
 export function isAdmissionCode(boardId: Id, codeNumber: number, typed: string): boolean {
   return isEqualInConstantTime(Buffer.from(admissionCode(boardId, codeNumber)), Buffer.from(normalizeBoardCode(typed)))
-}
-
-/** A participant's private view. For moderators it includes the admission code, if the board requires one. */
-export function privateViewWithAdmissionCode(
-  boardId: Id,
-  board: Board,
-  participantId: Id,
-  moderator: boolean,
-  checkedIn = false,
-): Me | null {
-  const me = privateViewOfParticipant(board, participantId, moderator, checkedIn)
-  if (!me || !moderator || board.settings.admission !== 'code') return me
-  return { ...me, code: admissionCode(boardId, board.codeNumber) }
 }

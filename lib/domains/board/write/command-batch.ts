@@ -2,6 +2,7 @@ import { type Claim, newSeatBrowser, senderKeyOf } from '#domains/board/context/
 import { clearEarlyAttendance, markAttended } from '#domains/board/decide/attendance'
 import { applyEvents, type BoardActor, decide } from '#domains/board/decide/decide'
 import { hideEarlyVoteCounts } from '#domains/board/decide/hidden-votes'
+import { type Arrival, recordArrival } from '#domains/board/decide/let-in'
 import { findGuestToMerge, markBoardOpened, type SystemCommand } from '#domains/board/decide/people'
 import { withoutNamesAndTexts } from '#domains/board/model/board-events'
 import { refuse } from '#domains/board/model/refusals'
@@ -18,7 +19,14 @@ import {
 import { accessTo } from '#domains/board/rules/access'
 import type { Sources } from '#domains/board/rules/carry-over'
 import { type MeetingTimes, meetingHasOpened, type Occasion, occasionOf } from '#domains/board/rules/meeting-time'
-import { isPrivate, moderatesThisBoard, tookPart } from '#domains/board/rules/policy'
+import {
+  type Attendee,
+  isOfTheRoom,
+  isPrivate,
+  moderatesThisBoard,
+  readsPrivateNotes,
+  tookPart,
+} from '#domains/board/rules/policy'
 import { isResting } from '#domains/board/rules/resting'
 import type { Identity } from '#domains/board/store/identities'
 import type { AcceptedCommand, Answer, StoredBoard } from '#domains/board/store/read'
@@ -28,6 +36,7 @@ import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { refuseIfCanceledOrDraft, refuseNotJoined, refuseSignedOut } from './access-refusals.ts'
+import { isAdmissionCode } from './admission-code.ts'
 import {
   addsAnonymousTopic,
   type BoardRequest,
@@ -39,7 +48,7 @@ import {
   moderationAuditEntryOf,
   withCountedIds,
 } from './board-change-request.ts'
-import { admittedIdentityOf, seatBrowserOf } from './identity-of-claim.ts'
+import { admittedIdentityOf, attendeeOf, seatBrowserOf } from './identity-of-claim.ts'
 
 /**
  * Facts that only some commands need. `awayMs`: how long no moderator has been connected (null before the meeting).
@@ -49,6 +58,9 @@ type ExtraFacts = { awayMs?: number | null; office?: ReadonlySet<Id>; room?: rea
 
 type JoinRequest = Extract<BoardRequest, { type: 'join' }>
 type SeatIdentity = Identity & Required<Pick<Identity, 'seat'>>
+
+/** `attends`: during the meeting, the command counts as taking part. `arrival`: what the sender comes with. */
+type SenderFacts = { attends?: boolean; arrival?: Arrival | null }
 
 /** A board as it was read while its row was locked. */
 export type LockedBoard = Pick<StoredBoard, 'board' | 'status' | 'now'> & { meeting: MeetingTimes }
@@ -107,7 +119,7 @@ export class CommandBatch {
       case 'command':
         return this.command(request.command, admittedIdentityOf(request.claim, who), request.claim)
       case 'join':
-        return who?.seat ? this.#joinWithSeat(request, { ...who, seat: who.seat }) : this.#join(request, who)
+        return this.#decideJoin(request, who)
       case 'claim':
         if (who && !who.seat) this.#claimGuest(who, request.claim)
         return ok(this.#answer(who && (this.#participant(who)?.id ?? null)))
@@ -160,11 +172,13 @@ export class CommandBatch {
 
     const isAnonymous = addsAnonymousTopic(command, who, this.#sources)
     // A topic submitted with an RSVP has no cookie, and doesn't count as attending the meeting.
-    const countsAsAttendance = !access.noAttendance && senderKeyOf(claim) !== null
+    const attends = !access.noAttendance && senderKeyOf(claim) !== null
+    // Only the first command brings it. A later change to the list of those who wait could reveal an anonymous author.
+    const arrival = attends && !me?.attended ? this.#arrivalOf(who) : null
     const by = (id: Id | null) =>
       isAnonymous && !this.before.participants.has(id ?? '')
         ? refuse('join-first')
-        : this.#decide(command, { ...actorFacts, id: id ?? '' }, hash, id, countsAsAttendance)
+        : this.#decide(command, { ...actorFacts, id: id ?? '' }, hash, id, { attends, arrival })
 
     // Moderators can hide and remove texts without joining the board.
     const done = me || bypassesChecks ? by(me?.id ?? null) : this.#withAutoJoin(who as Identity, by)
@@ -184,8 +198,17 @@ export class CommandBatch {
     const addsTopic = command.type === 'propose' || command.type === 'carry-in'
     if (addsTopic && who?.unapproved) return refuse('not-approved')
 
-    const attendee = { checkedIn: who?.checkedIn === true, participant: me ?? null }
-    return this.#requiresAttendance(command) && !tookPart(attendee) ? refuse('did-not-take-part') : null
+    const attendee = attendeeOf(who, me)
+    if (this.#requiresAttendance(command) && !tookPart(attendee)) return refuse('did-not-take-part')
+    return this.#opensNotesToOnlooker(command, attendee) ? refuse('onlooker') : null
+  }
+
+  /** A moderator also reads hidden notes, and restores removed ones, so any note bars an onlooker from taking over. */
+  #opensNotesToOnlooker({ type }: BoardCommand, attendee: Attendee): boolean {
+    if (type === 'let-in') return !readsPrivateNotes(attendee)
+
+    const { settings, lines } = this.#board
+    return type === 'take-over' && settings.notesHidden && lines.size > 0 && !isOfTheRoom(attendee)
   }
 
   /** Someone who was made a moderator of this board counts as appointed. An acting moderator doesn't. */
@@ -211,6 +234,23 @@ export class CommandBatch {
   /** Decides a command that the site sends itself, such as a timer's, rather than a participant. */
   system(command: SystemCommand, hash: string, participantId: Id | null): Result<Answer> {
     return this.#decide(command, { system: true }, hash, participantId)
+  }
+
+  #decideJoin(request: JoinRequest, who: Identity | null): Result<Answer> {
+    const joined = who?.seat ? this.#joinWithSeat(request, { ...who, seat: who.seat }) : this.#join(request, who)
+
+    const isWrongCode = request.code !== undefined && !this.#isRightCode(request.code)
+    return joined.ok && isWrongCode ? ok({ ...joined.value, wrongCode: true }) : joined
+  }
+
+  #isRightCode(code: string | undefined): boolean {
+    return code !== undefined && isAdmissionCode(this.#boardId, this.#board.codeNumber, code)
+  }
+
+  /** A site for members only lets people in for good, so that its meetings keep their readers if it becomes public. */
+  #arrivalOf(who: Identity | null, code?: string): Arrival {
+    const belongs = who?.moderator === true || isOfTheRoom(attendeeOf(who, undefined))
+    return { belongs, letIn: who?.membersOnly === true || this.#isRightCode(code) }
   }
 
   #join(request: JoinRequest, who: Identity | null): Result<Answer> {
@@ -240,7 +280,8 @@ export class CommandBatch {
     const { name, code, watching } = request
     const listed = this.#isListedBy(request, who)
     const command = joinCommandOf(this.#boardId, this.#board, who, { id, participantId: id, name, code, listed })
-    const joined = this.#decide(command, { system: true }, hash, id, !watching)
+    const sender = { attends: !watching, arrival: this.#arrivalOf(who, code) }
+    const joined = this.#decide(command, { system: true }, hash, id, sender)
     return joined.ok ? ok({ ...joined.value, joined: true }) : joined
   }
 
@@ -283,7 +324,8 @@ export class CommandBatch {
     const join = joinCommandOf(this.#boardId, this.#board, who, { id, participantId, name, code, listed })
     const { personId, seat } = who
     const command: SystemCommand = { ...join, type: 'admit-seat', personId, seat, typedName: name, browser, guestId }
-    const admitted = this.#decide(command, { system: true }, hash, participantId, !watching)
+    const sender = { attends: !watching, arrival: this.#arrivalOf(who, code) }
+    const admitted = this.#decide(command, { system: true }, hash, participantId, sender)
     if (!admitted.ok) return admitted
 
     if (guestId) this.#claimGuest(who, claim, true)
@@ -307,6 +349,10 @@ export class CommandBatch {
     const occasion = request.watching ? null : this.#occasion()
     if (occasion && markAttended(this.#board, here.id, occasion, this.#now).length > 0)
       mark({ type: 'attend', id: newId(), participantId: here.id, occasion })
+
+    const arrival = this.#arrivalOf(who, request.code)
+    if (recordArrival(this.#board, here.id, arrival, this.#now).length > 0)
+      mark({ type: 'arrive', id: newId(), participantId: here.id, arrival })
 
     return ok(this.#answer(here.id))
   }
@@ -362,7 +408,8 @@ export class CommandBatch {
       name: who.name,
       ...hiddenNameField(who),
     }
-    this.system(command, commandHashOf({ ...command, name: '', hidden: false }), member?.id ?? guest.id)
+    const hash = commandHashOf({ ...command, name: '', hidden: false })
+    this.#decide(command, { system: true }, hash, member?.id ?? guest.id, { arrival: this.#arrivalOf(who) })
   }
 
   #participant(who: Identity): Participant | undefined {
@@ -390,16 +437,13 @@ export class CommandBatch {
     return fail('conflict', 'id-reused', t('This id already stands for something else. Reload the page and try again.'))
   }
 
-  /**
-   * Decides one command, applies its events and logs it.
-   * @param countsAsAttendance - the participant sent it themselves, so during the meeting it counts as taking part
-   */
+  /** Decides one command, applies its events and logs it. */
   #decide(
     command: BoardCommand | SystemCommand,
     by: BoardActor,
     bodyHash: string,
     participantId: Id | null,
-    countsAsAttendance = false,
+    { attends = false, arrival = null }: SenderFacts = {},
   ): Result<Answer> {
     const decided = decide(this.#board, command, by, this.#timestampFor(command))
     if (!decided.ok) return decided
@@ -412,14 +456,15 @@ export class CommandBatch {
     const seal = this.#started && !('system' in by) ? hideEarlyVoteCounts(next, at) : []
     const occasion = this.#occasion()
     const cleared = this.#opened ? clearEarlyAttendance(this.#board, next, at) : []
-    const attended = countsAsAttendance && participantId ? markAttended(next, participantId, occasion, at) : []
+    const attended = attends && participantId ? markAttended(next, participantId, occasion, at) : []
+    const arrived = arrival && participantId ? recordArrival(next, participantId, arrival, at) : []
 
     // Voting during the meeting shows the voter in the list of people. That reveals only presence, not authorship.
     // While early counts are still public, it would also reveal their vote.
     const showsVoter = command.type === 'vote' && occasion !== null && (this.#started || next.stage === 'running')
     const listed = showsVoter && participantId ? markBoardOpened(next, participantId, at) : []
 
-    const events = [...decided.value, ...seal, ...cleared, ...attended, ...listed]
+    const events = [...decided.value, ...seal, ...cleared, ...attended, ...arrived, ...listed]
     this.#board = events.length > decided.value.length ? applyEvents(this.#board, events, at) : next
 
     const { version } = this.#board

@@ -1,5 +1,6 @@
 import type { Claim } from '#domains/board/context/guest-cookie'
-import type { Id } from '#domains/board/model/state'
+import type { Id, Participant } from '#domains/board/model/state'
+import type { Attendee } from '#domains/board/rules/policy'
 import type { Identity } from '#domains/board/store/identities'
 
 /** The ids to look up for a claim: its session's and its RSVP's. */
@@ -19,6 +20,10 @@ export function namedIdentityOf({ sessionId, seat }: Claim, found: ReadonlyMap<I
 /** The named person, unless the browser has only opened their link. Until it is admitted, it is a visitor. */
 export function admittedIdentityOf(claim: Claim, named: Identity | null): Identity | null {
   return named?.seat && !claim.seat?.browser ? null : named
+}
+
+export function attendeeOf(who: Identity | null, participant: Participant | undefined): Attendee {
+  return { checkedIn: who?.checkedIn === true, belongs: who?.belongs === true, participant: participant ?? null }
 }
 
 /** The admitted browser, if the person is known by their seat. Otherwise null. */

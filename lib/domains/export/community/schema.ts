@@ -290,6 +290,8 @@ export const recordSchemas = {
     closedAt: instant.nullable(),
     /** How many people came, if counted from the board's participants. An export has no participants to recount. */
     came: count.max(10_000).nullable().default(null),
+    /** The members who read a past event's private notes because they took part on its board. */
+    readers: z.array(email).default([]),
     tableNames: z.array(shortText).max(MAX_TABLES).default([]),
     ...exportedBoardRules,
   }),

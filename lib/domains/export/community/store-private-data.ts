@@ -49,6 +49,13 @@ const sentInvitations = `(SELECT * FROM "Invitation" WHERE ("eventId", "email") 
 const announcementsByEmail = `(SELECT "email", array_agg(e."id" ORDER BY e."startsAt", e."id") AS "eventIds"
   FROM ${sentInvitations} sent JOIN "Event" e ON e."id" = sent."eventId" WHERE "announced" GROUP BY "email")`
 
+// Under the Chatham House Rule, someone who never opened the board but has a topic there would be revealed as an author.
+const boardReaders = `ARRAY(SELECT p."email" FROM "Participant" a JOIN "Person" p ON p."id" = a."personId" JOIN "Event" e ON e."id" = a."boardId"
+  WHERE a."boardId" = t."id" AND e."notesHidden" AND e."overAt" <= now() AND a."removedAt" IS NULL AND (a."attended" OR a."attendedEarly")
+    AND (a."letIn" OR belongs_to_room(e."id", p."id"))
+    AND (a."listed" OR NOT e."chathamHouse" OR NOT EXISTS (SELECT FROM "Topic" own WHERE own."boardId" = e."id" AND own."authorId" = a."id"))
+  ORDER BY p.${byEmail})`
+
 const listQueries: Record<ListName, ListQuery> = {
   texts: {
     order: '"key"',
@@ -102,6 +109,7 @@ const listQueries: Record<ListName, ListQuery> = {
       eventId: '"id"',
       chathamHouse: eventColumnSql('chathamHouse', 'id'),
       notesHidden: eventColumnSql('notesHidden', 'id'),
+      readers: boardReaders,
     },
   },
   topics: {

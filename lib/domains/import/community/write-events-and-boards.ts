@@ -51,6 +51,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   await requestNotesAfterNo(tx, eventsWithNotesToCome(lists, now))
   await markEventsAnnounced(tx, lists, now)
   await writeBoards(tx, lists, now)
+  await writeBoardReaders(tx, lists.boards, now)
   await fillInTakenItems(
     tx,
     lists.notes.map(({ eventId }) => eventId),
@@ -169,11 +170,13 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
   const nameless = { name: '', joinedAt: now, removedAt: now }
   const voted = topics.filter(({ votes }) => votes > 0)
   await insertRows(tx, {
-    Board: boards.map(({ eventId, chathamHouse: _rule, notesHidden: _readers, came: _came, ...board }) => ({
-      id: eventId,
-      joinCode: newUniqueJoinCode(),
-      ...board,
-    })),
+    Board: boards.map(
+      ({ eventId, chathamHouse: _rule, notesHidden: _private, came: _came, readers: _readers, ...board }) => ({
+        id: eventId,
+        joinCode: newUniqueJoinCode(),
+        ...board,
+      }),
+    ),
     Participant: [
       ...used.map((boardId) => ({ ...nameless, boardId, id: authorId, attended: false })),
       ...boards.flatMap(({ eventId: boardId, came }) =>
@@ -186,5 +189,17 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
     ),
     Vote: voted.map(({ eventId, id, votes }) => ({ boardId: eventId, topicId: id, participantId: authorId, votes })),
     Line: lines.map(onBoard),
+  })
+}
+
+/** They get `attendedEarly`, which opens the notes and is in no count: `came` has them already. */
+async function writeBoardReaders(tx: Tx, boards: Lists['boards'], now: Date): Promise<void> {
+  const ids = await readPersonIds(tx)
+  const reader = { name: '', joinedAt: now, attendedEarly: true, letIn: true }
+
+  await insertRows(tx, {
+    Participant: boards.flatMap(({ eventId: boardId, readers }) =>
+      readers.flatMap((email) => (ids.has(email) ? { ...reader, boardId, id: newId(), personId: ids.get(email) } : [])),
+    ),
   })
 }

@@ -20,7 +20,7 @@ import { ok, type Result } from '#lib/result'
 /** Joins a board: as the signed-in member, with a seat, or as a guest with a name. The last two get a cookie. */
 export const POST = handle(api.joinBoard, async ({ request, params: { boardId }, body, address }) => {
   const cookies = request.headers.get('cookie')
-  if (body.again) return joinAgain(await readClaim(cookies, boardId), boardId, body)
+  if (body.again) return joinAgain(await readClaim(cookies, boardId), boardId, body, address)
 
   // Apply the rate limit even to requests with a session cookie, because that session may have ended.
   const limited = await limitBoardJoins(address)
@@ -56,8 +56,13 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
 })
 
 /** Every open board sends this during the event. It adds no one, so it sets no cookie, and has no limit by address. */
-async function joinAgain(claim: Claim, boardId: string, body: ParticipantBody): Promise<Response | Result<never>> {
-  const joined = await joinBoard(claim, boardId, body, null)
+async function joinAgain(
+  claim: Claim,
+  boardId: string,
+  body: ParticipantBody,
+  address: string,
+): Promise<Response | Result<never>> {
+  const joined = await joinWithLimitedGuesses(claim, boardId, body, null, address)
   if (!joined.ok) return joined
 
   const { version, participantId } = joined.value
@@ -83,8 +88,8 @@ async function joinWithLimitedGuesses(
   const mayGuess = code === undefined ? ok(null) : await limitAdmissionCodeAttempts(boardId, address)
 
   const joined = await joinBoard(claim, boardId, mayGuess.ok ? body : withoutCode, browser)
-  if (joined.ok) return joined
+  if (joined.ok ? joined.value.wrongCode : joined.failure.code === 'wrong-code')
+    await countWrongAdmissionCode(boardId, address)
 
-  if (joined.failure.code === 'wrong-code') await countWrongAdmissionCode(boardId, address)
-  return joined.failure.code === 'code-needed' && !mayGuess.ok ? mayGuess : joined
+  return !joined.ok && joined.failure.code === 'code-needed' && !mayGuess.ok ? mayGuess : joined
 }
