@@ -53,7 +53,7 @@ const messagesPath = (id: string | null) => (id ? `/organize/events/${encodePart
 /** Makes a board focus its field for a new topic. */
 export const proposeFragment = '#propose'
 
-/** Makes a board open the dialog of Start over. A fragment of this length would be read as an admission code. */
+/** Makes a board open the dialog of Start over. */
 export const startOverParameter = 'start-over'
 
 /** Makes a closed board unfold its topics and notes, and scroll to them. */
@@ -86,6 +86,7 @@ export const paths = {
   startOver: (slug: string) => `/events/${encodePart(slug)}/board?${startOverParameter}=1`,
   practiceBoard: () => '/practice',
   wallScreen: (slug: string) => `/events/${encodePart(slug)}/board/screen`,
+  wallScreenOfRoom: (slug: string) => `/events/${encodePart(slug)}/board/screen?room=1`,
   tableCards: (slug: string) => `/events/${encodePart(slug)}/board/tables`,
   findBoard: () => '/b',
   joinBoard: (code: string) => `/b/${encodePart(code)}`,

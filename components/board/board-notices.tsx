@@ -6,6 +6,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { useRunControls } from '#components/board/parts/on-demand-controls.ts'
 import { EventLine } from '#components/board/seat/event-line.tsx'
+import { WaitingNotice } from '#components/board/seat/let-in.tsx'
 import { isModerator } from '#components/board/seat/people.ts'
 import { WhoYouAre } from '#components/board/seat/who-you-are.tsx'
 import { chathamHouseText } from '#components/site/event-privacy-text.ts'
@@ -34,6 +35,7 @@ export function BoardNotices({ children }: { children: ReactNode }): ReactNode {
       <WhoYouAre slug={event.slug} />
       <EarlyStart />
       {isChathamHouse ? <ChathamHouseNote /> : null}
+      <WaitingNotice />
       {children}
     </div>
   )

@@ -2,10 +2,19 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { isOnlooker } from '#components/board/seat/people.ts'
 import { boardPrivacyText } from '#components/site/event-privacy-text.ts'
+import { t } from '#lib/translation/t'
 
 /** Says whether the Chatham House Rule applies, and who reads the notes. */
 export function PrivacyNote(): ReactNode {
   const text = boardPrivacyText(useBoard(({ view }) => view.settings))
   return text ? <p className="text-fine text-muted">{text}</p> : null
+}
+
+/** What an onlooker reads in place of the notes. */
+export function OnlookerNote(): ReactNode {
+  if (!useBoard(isOnlooker)) return null
+
+  return <p>{t('The notes are private, so ask someone at the event to let you in.')}</p>
 }

@@ -5,14 +5,14 @@ export const notesHiddenCheckbox = perLanguage(
   () => ({ name: 'notesHidden', label: t('Only people who took part can read the board’s notes') }) as const,
 )
 
-/** Who counts as having taken part. */
+/** Who reads private notes. */
 export function notesHiddenHintOf(membersOnly: boolean): string {
   return membersOnly
     ? t(
         'That’s everyone who is checked in, or joins the board during the event. Unless you limit who can join, any member can.',
       )
     : t(
-        'That’s everyone who is checked in, or joins the board during the event. Unless you limit who can join, anyone can, with just a name.',
+        'They also need a seat, a check-in, a role, or the link under Share. Anyone who reads the notes can let others in.',
       )
 }
 

@@ -21,13 +21,14 @@ export function ActingModeratorNotice(): ReactNode {
   const begun = useBoard((state) => state.view.stage !== 'before')
   const anybody = useBoard((state) => state.longAway)
   const may = useBoard(mayTakeOver)
+  const hasWithheldNotes = useBoard(({ view }) => Boolean(view.counts.withheld))
   if (!deputyId && !away) return null
 
   return (
     <div className={cx('board-message', away && 'stand-in')}>
       <p>
         {away ? `${begun ? t('The moderator has stepped away.') : t('No moderator is here right now.')} ` : ''}
-        {away && !deputyId && !may ? whoMayTakeOverText(anybody) : ''}
+        {away && !deputyId && !may && !hasWithheldNotes ? whoMayTakeOverText(anybody) : ''}
         {mine
           ? t('You’re the acting moderator until the moderator is back.')
           : deputyId

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { OnlookerNote } from '#components/board/privacy-note.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { useJustChanged } from '#components/ui/use-just-changed.ts'
 import { isClosingRoundOpen } from '#domains/board/view/takeaways'
@@ -41,6 +42,7 @@ export function ClosingRound({ pile, mayWrite, offersFollowUp, seatOffer, notesO
         {isDone ? heading : null}
         {isDone ? <OwnSentences onOpen={pile.open} /> : <QuestionPile pile={pile} />}
         {mayWrite || hasTakeaways ? null : <h2 className="stage-title heading-tight">{t('This board is closed.')}</h2>}
+        <OnlookerNote />
         {offersFollowUp ? <WhyNoTakeaway /> : null}
         {notesOffer ? <NotesOffer isFolded={isAsking}>{notesOffer}</NotesOffer> : null}
         {seatOffer}

@@ -79,6 +79,8 @@ function sentenceOf(kind: ActKind, { byYou, hasTarget, name, topic, person }: En
       return byYou ? t('You locked the board') : t('{name} locked the board', { name })
     case 'unlock-board':
       return byYou ? t('You unlocked the board') : t('{name} unlocked the board', { name })
+    case 'let-in':
+      return byYou ? t('You let people read the notes') : t('{name} let people read the notes', { name })
     case 'renew-code':
       return byYou ? t('You changed the board code') : t('{name} changed the board code', { name })
     case 'fresh-ballots':

@@ -8,6 +8,7 @@ import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { OnCallBadge, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { HaveSeatButton } from '#components/board/seat/have-seat-button.tsx'
+import { LetInButton } from '#components/board/seat/let-in.tsx'
 import { hasGivenOnlyName, isModerator } from '#components/board/seat/people.ts'
 import { useLeaveBoard } from '#components/board/seat/use-leave-board.ts'
 import { Badge } from '#components/ui/badge.tsx'
@@ -66,6 +67,7 @@ function PersonRow({ person, hasEqualName }: { person: PersonView; hasEqualName:
         <PersonStatus id={id} />
         {table ? <span className="fact text-muted">{t('Table {table}', { table })}</span> : null}
         {moderates ? <Badge>{t('Moderator')}</Badge> : null}
+        <LetInButton person={person} place="people" />
         {hidden && (moderator || mine) ? (
           <span className="fact text-muted">
             {mine ? t('A moderator hid your name. Others see “Someone”.') : t('Name hidden')}

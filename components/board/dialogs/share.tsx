@@ -4,7 +4,7 @@ import { type IconNode, Link as LinkIcon, Lock, LockOpen, MonitorUp, QrCode as Q
 import { type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
-import { formatAdmissionCode, linkWithCode, withoutUrlScheme } from '#components/board/parts/labels-and-formatting.ts'
+import { formatAdmissionCode, withoutUrlScheme } from '#components/board/parts/labels-and-formatting.ts'
 import { openFailedRefusal } from '#components/board/parts/lazy-module-hook.ts'
 import { CommandItem, MenuButton } from '#components/board/parts/menu-items.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
@@ -13,6 +13,7 @@ import { Button, ButtonLink } from '#components/ui/button.tsx'
 import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { useIsMembersOnly } from '#components/ui/site-access.tsx'
+import { linkWithCode } from '#domains/board/model/room-link'
 import type { Admission } from '#domains/site/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
@@ -40,12 +41,15 @@ function whoCanJoinText(admission: Admission, locked: boolean, membersOnly: bool
     : t('This board is locked, so no one new can join. Anyone can follow along.')
 }
 
-/** The board's link, wall and QR code. Moderators also see the admission code and can lock the board. */
+/** The board's link, wall and QR code. With `me.code`, they give out the room's link. Moderators can lock the board. */
 export function ShareSheet(): ReactNode {
   const { joinAddress, mode, isDraft } = useBoardEvent()
   const membersOnly = useIsMembersOnly()
   const whoCanJoin = useBoard(({ view }) => whoCanJoinText(view.settings.admission, view.locked, membersOnly))
   const code = useBoard(({ me }) => me?.code)
+  const needsCode = useBoard(({ view }) => view.settings.admission === 'code')
+  const opensNotes = useBoard(({ view }) => view.settings.notesHidden) && code !== undefined && !membersOnly
+  const hint = opensNotes ? `${whoCanJoin} ${t('This link also opens the private notes.')}` : whoCanJoin
   const moderator = useBoard(isModerator)
   // People at a table scan the code from this screen.
   const leadsWithQrCode = mode !== 'online'
@@ -61,13 +65,13 @@ export function ShareSheet(): ReactNode {
 
   return (
     <>
-      {leadsWithQrCode ? <AddressAndCode address={joinAddress} code={code} withQrCode /> : null}
-      <ShareRow icon={LinkIcon} title={t('Link for the chat')} hint={whoCanJoin}>
+      {leadsWithQrCode ? <AddressAndCode address={joinAddress} code={code} needsCode={needsCode} withQrCode /> : null}
+      <ShareRow icon={LinkIcon} title={t('Link for the chat')} hint={hint}>
         <CopyLinkButton address={joinAddress} code={code} />
       </ShareRow>
       <WallRow />
-      {!leadsWithQrCode && (showsQrCode || code) ? (
-        <AddressAndCode address={joinAddress} code={code} withQrCode={showsQrCode} />
+      {!leadsWithQrCode && (showsQrCode || (needsCode && code)) ? (
+        <AddressAndCode address={joinAddress} code={code} needsCode={needsCode} withQrCode={showsQrCode} />
       ) : null}
       <div className="menu-items">
         {leadsWithQrCode ? null : (
@@ -125,7 +129,7 @@ function WallRow(): ReactNode {
           {t('Show the big screen')}
         </Button>
       ) : (
-        <ButtonLink href={paths.wallScreen(slug)} plain target="_blank" variant="secondary">
+        <ButtonLink href={paths.wallScreenOfRoom(slug)} plain target="_blank" variant="secondary">
           {t('Open the big screen')}
         </ButtonLink>
       )}
@@ -133,25 +137,24 @@ function WallRow(): ReactNode {
   )
 }
 
-type AddressProps = { address: string; code: string | undefined; withQrCode: boolean }
+type AddressProps = { address: string; code: string | undefined; needsCode: boolean; withQrCode: boolean }
 
-function AddressAndCode({ address, code, withQrCode }: AddressProps): ReactNode {
-  const short = withoutUrlScheme(address)
+function AddressAndCode({ address, code, needsCode, withQrCode }: AddressProps): ReactNode {
+  const link = linkWithCode(address, code)
+  // Where joining needs the code, the board has a field for it.
+  const short = withoutUrlScheme(needsCode ? address : link)
   return (
     <div className="invite">
       {withQrCode ? (
-        <QrCode
-          text={linkWithCode(address, code)}
-          label={t('QR code of {address}', { address: short })}
-          className="invite-qr"
-        />
+        <QrCode text={link} label={t('QR code of {address}', { address: short })} className="invite-qr" />
       ) : null}
       <div>
         <p className="fact text-muted">{t('Link')}</p>
-        <a href={address} className="invite-address">
-          {short}
+        <a href={link} className="invite-address">
+          {withoutUrlScheme(address)}
+          {code && !needsCode ? <span className="inline-block underline">#{code}</span> : null}
         </a>
-        {code ? (
+        {needsCode && code ? (
           <>
             <p className="fact mt-3 text-muted">{t('Code')}</p>
             <p className="invite-address font-mono">{formatAdmissionCode(code)}</p>

@@ -36,13 +36,14 @@ export type AutoJoiner = ReturnType<typeof createBoardAutoJoiner>
 
 /** Sends the joins that need no press. Call `join` with every message of the stream, which also retries them. */
 export function createBoardAutoJoiner(
-  server: Pick<BoardServer, 'join'>,
+  server: Pick<BoardServer, 'join' | 'hasRoomCode'>,
   store: BoardStore,
   reconnect: () => void,
   now: () => number = Date.now,
 ) {
   let joinsLeft = 3
   let joining = false
+  let isCodeSent = false
   /** The page joins once for each occasion: a second join would count a guest who has since canceled. */
   let takesPartIn: Occasion | null = null
   let retry = { at: 0, afterMs: firstRetryMs }
@@ -67,12 +68,23 @@ export function createBoardAutoJoiner(
   /** @param writing - the member has begun a topic */
   async function join(writing = false): Promise<void> {
     // `me` is null for a visitor, on the wall, and if the board does not admit this member.
-    const { me } = store.get()
+    const { me, joined } = store.get()
     const occasion = currentOccasion()
+    const hasRoomCode = server.hasRoomCode?.()
     if (!me || !occasion) takesPartIn = null
     if (!me || me.removed) return
 
+    if (hasRoomCode && joined && takesPartIn === occasion) return sendRoomCode(me)
     return occasion && !isTabHidden() ? takePart(me, occasion) : joinAsWatcher(writing)
+  }
+
+  /** For a participant who opens the room's link when no other join is due, as on a closed board. */
+  async function sendRoomCode({ name }: Me): Promise<void> {
+    if (isCodeSent) return
+    isCodeSent = true
+
+    const outcome = await server.join({ id: newId(), name: name || t('Someone'), again: true, watching: true })
+    isCodeSent = !outcome.ok && outcome.refusal.code !== 'unreachable'
   }
 
   /** Counts the viewer as taking part. Also with `me.tookPart`: a check-in sets that, but votes don't wait for it. */

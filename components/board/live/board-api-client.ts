@@ -5,11 +5,14 @@ import { paths } from '#lib/paths'
 import { fetchBoard, fetchServerTime, joinBoard, sendCommand } from './board-http-requests.ts'
 import type { Outcome, SendResult } from './command-outbox.ts'
 import type { EventStream } from './event-stream-connection.ts'
+import { forgetRoomCode, readRoomCode } from './room-code.ts'
 
 /** The backend of a live board. Implemented by the site's API, and in the browser for a practice board. */
 export type BoardServer = {
   send(command: BoardCommand): Promise<SendResult>
   join(guest: Parameters<typeof joinBoard>[1]): Promise<Outcome>
+  /** Whether the tab has a code from the room's link, which the next join will send. */
+  hasRoomCode?(): boolean
   read(): Promise<BoardPage>
   /** The server's time, in ms since 1970. */
   time(): Promise<number>
@@ -23,7 +26,13 @@ export function createBoardApiClient(boardId: Id, publicly: boolean): BoardServe
   const as = publicly ? 'public' : undefined
   return {
     send: (command) => sendCommand(boardId, command),
-    join: (guest) => joinBoard(boardId, guest),
+    join: async (guest) => {
+      const code = readRoomCode(boardId)
+      const outcome = await joinBoard(boardId, { ...(code && { code }), ...guest })
+      if (code && outcome.ok) forgetRoomCode(boardId)
+      return outcome
+    },
+    hasRoomCode: () => readRoomCode(boardId) !== undefined,
     read: () => fetchBoard(boardId),
     time: fetchServerTime,
     open: (since) => new EventSource(paths.api.boardStream(boardId, { since, as })),

@@ -36,7 +36,16 @@ export async function sendCommand(boardId: Id, command: BoardCommand): Promise<S
 /** Joins the board. `guest.id` becomes the participant's id, so a retry must send the same id. */
 export function joinBoard(
   boardId: Id,
-  guest: { id: Id; name: string; member?: true; watching?: true; again?: true; merge?: true; keepName?: true },
+  guest: {
+    id: Id
+    name: string
+    code?: string
+    member?: true
+    watching?: true
+    again?: true
+    merge?: true
+    keepName?: true
+  },
 ): Promise<Outcome> {
   return awaitRequestOutcome(postJson(paths.api.boardParticipants(boardId), guest))
 }

@@ -71,7 +71,8 @@ export function createBoardStream(options: Options) {
  */
 function renderedPositionOf(store: BoardStore, pageTime: number): string {
   const { view, me } = store.server()
-  const participant = me && { removedAt: me.removed ? pageTime : null, attended: !view.notesWithheld }
+  const letIn = !view.notesWithheld
+  const participant = me && { removedAt: me.removed ? pageTime : null, attended: letIn || me.tookPart === true, letIn }
   const kind = viewKind(view, { moderator: store.get().viewer.moderator, participant, checkedIn: false })
 
   return formatStreamPosition({ version: view.version, kind })

@@ -109,11 +109,6 @@ export function voteVisibilityText(hidden: boolean, named: boolean): string | un
   return named ? t('Votes are shown with names') : undefined
 }
 
-/** The board's link with its admission code. The code goes into the fragment, which browsers don't send to servers. */
-export function linkWithCode(address: string, code: string | undefined): string {
-  return code ? `${address}#${code}` : address
-}
-
 /** The admission code in two halves, which are easier to read aloud. */
 export const formatAdmissionCode = (code: string): string => `${code.slice(0, 5)}-${code.slice(5)}`
 

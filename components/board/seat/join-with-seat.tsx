@@ -45,7 +45,7 @@ export function JoinWithSeat({ seat, signIn, place, refused = null }: Props): Re
   return (
     <form className="board-seat needs-script" onSubmit={(event) => void send(event)}>
       <p className="seat-welcome heading">{tRich('Welcome, {name}', { name })}</p>
-      {isClosed ? <p>{t('You took part, so you can read the board’s notes here too.')}</p> : null}
+      {isClosed ? <p>{t('You took part, so you can go on here too.')}</p> : null}
       {needsSignIn ? <p>{whySignInText(refused)}</p> : null}
       <div className="seat-buttons">
         {needsSignIn ? (

@@ -2,6 +2,7 @@
 
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { readRoomCode } from '#components/board/live/room-code.ts'
 import { bidiIsolate } from '#components/board/parts/labels-and-formatting.ts'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -32,7 +33,7 @@ export function NameAndAdmissionCodeForm({
   asksName = false,
   asksCode = false,
 }: Props): ReactNode {
-  const { join, store } = useBoardLive()
+  const { boardId, join, store } = useBoardLive()
   const form = useRef<HTMLFormElement>(null)
   const [busy, setBusy] = useState(false)
   const [error, setError] = useState<{ field: Field; message: string } | null>(null)
@@ -44,11 +45,10 @@ export function NameAndAdmissionCodeForm({
   const input = (name: Field) => form.current?.querySelector<HTMLInputElement>(`[name=${name}]`)
 
   useEffect(() => {
-    // Invitation links have the admission code in the URL fragment, which browsers do not send to servers.
-    const codeFromUrl = /^#([\w-]{8,20})$/.exec(location.hash)?.[1]
+    const codeFromUrl = readRoomCode(boardId)
     const code = form.current?.querySelector<HTMLInputElement>('[name=code]')
     if (asksCode && codeFromUrl && code && !code.value) code.value = codeFromUrl
-  }, [asksCode])
+  }, [asksCode, boardId])
 
   function showError(field: Field, message: string): void {
     setError({ field, message })

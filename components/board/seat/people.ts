@@ -78,9 +78,15 @@ export function votingProgressOf({ view, present, inRoom }: Pick<BoardState, 'vi
   return { done: view.done, people: Math.max(inRoom, present, view.done, 1) }
 }
 
-/** Without a moderator, members with a seat may take over after one minute, and everyone after three. */
+/** Whether the viewer takes part, but may not read the private notes. */
+export function isOnlooker({ view, me }: BoardState): boolean {
+  return view.notesWithheld && me?.tookPart === true && !me.removed
+}
+
+/** Without a moderator, members with a seat may take over after one minute, and everyone after three: onlookers only before the first note. */
 export function mayTakeOver({ view, me, viewer, away, longAway, rests }: BoardState): boolean {
   if (!away || rests || view.stage === 'closed' || !me || me.removed || me.moderator) return false
+  if (view.counts.withheld) return false
 
   return longAway || (!me.guest && viewer.going)
 }

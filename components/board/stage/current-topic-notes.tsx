@@ -3,7 +3,8 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/parts/labels-and-formatting.ts'
-import { mayWriteNotes } from '#components/board/seat/people.ts'
+import { OnlookerNote } from '#components/board/privacy-note.tsx'
+import { isOnlooker, mayWriteNotes } from '#components/board/seat/people.ts'
 import { BoardNoteForm } from '#components/board/topics/board-note-form.tsx'
 import { NoteReaders } from '#components/board/topics/note-visibility-hint.tsx'
 import { TopicNoteList } from '#components/board/topics/topic-note-list.tsx'
@@ -22,6 +23,7 @@ export function CurrentTopicNotes(): ReactNode {
   const topic = useBoard(notesTopicOf)
   const count = useBoard(({ index }) => index.linesOf.get(topic?.id ?? '')?.length ?? 0)
   const withheld = useBoard(({ view }) => view.notesWithheld)
+  const looksOn = useBoard(isOnlooker)
   const mayWrite = useBoard(mayWriteNotes) && topic !== undefined
   const runs = useBoard(mayRunDiscussion)
 
@@ -45,7 +47,8 @@ export function CurrentTopicNotes(): ReactNode {
       {topic?.status === 'discussed' ? (
         <p className="fact text-muted">{t('On “{title}”', { title: bidiIsolate(topic.title) })}</p>
       ) : null}
-      {withheld ? (
+      <OnlookerNote />
+      {withheld && !looksOn ? (
         <p className="text-muted">{t('These notes are only for people who take part in the event.')}</p>
       ) : null}
       {count === 0 && !withheld ? <p className="fact text-muted">{t('No notes yet.')}</p> : null}

@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react'
-import { formatAdmissionCode, linkWithCode, withoutUrlScheme } from '#components/board/parts/labels-and-formatting.ts'
+import { formatAdmissionCode, withoutUrlScheme } from '#components/board/parts/labels-and-formatting.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { linkWithCode } from '#domains/board/model/room-link'
 import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
 
@@ -10,12 +11,14 @@ type Props = {
   /** The tables' names, from table 1. A table without a name has an empty string. */
   names: readonly string[]
   address: string
-  /** The admission code, if the board requires one and the viewer may see it. */
+  /** The board's secret code, if the viewer may see it. */
   code: string | undefined
+  /** Whether someone who types the address must type the code too. */
+  needsCode: boolean
 }
 
 /** One card for each table, to print and cut apart. Its QR code opens the board at that table. */
-export function TableCards({ eventTitle, names, address, code }: Props): ReactNode {
+export function TableCards({ eventTitle, names, address, code, needsCode }: Props): ReactNode {
   return (
     <ul className="table-cards">
       {names.map((name, at) => (
@@ -30,7 +33,7 @@ export function TableCards({ eventTitle, names, address, code }: Props): ReactNo
             text={linkWithCode(`${address}?table=${at + 1}`, code)}
             label={t('QR code of table {table}', { table: at + 1 })}
           />
-          <p>{howToJoinText(address, code)}</p>
+          <p>{howToJoinText(address, needsCode ? code : undefined)}</p>
         </li>
       ))}
     </ul>

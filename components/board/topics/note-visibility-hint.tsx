@@ -39,7 +39,7 @@ function useNoteReaders(): { icon: IconNode; label: string; hint: string } {
   if (isPrivate)
     return {
       icon: Lock,
-      label: t('Only for people who take part'),
+      label: membersOnly ? t('Only for people who take part') : t('Only for the room'),
       hint: t('For those who take part. It may be published.'),
     }
   if (membersOnly)

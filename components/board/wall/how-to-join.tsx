@@ -5,15 +5,16 @@ import { offersNotesByEmail } from '#components/board/closing/offers-notes.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { withoutUrlScheme } from '#components/board/parts/labels-and-formatting.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
+import { linkWithCode } from '#domains/board/model/room-link'
 import { t, tIn } from '#lib/translation/t'
 
 /** A host or path with more characters than this may wrap. */
 const maxUnbrokenLength = 22
 
-/** Splits a URL into parts that must not wrap: host (with port) and path, or the segments of a long host or path. */
+/** Splits a URL into parts that must not wrap: host (with port), path and code, or the segments of a long host or path. */
 export function splitUrlForWrapping(address: string): string[] {
-  const [, host = '', path = ''] = /^([^/]*)(\/.*)?$/.exec(withoutUrlScheme(address)) ?? []
-  return [host, path].flatMap((part) => (part.length > maxUnbrokenLength ? part.split(/(?=[./-])/) : part || []))
+  const [, host = '', path = '', code = ''] = /^([^/#]*)(\/[^#]*)?(#\w*)?$/.exec(withoutUrlScheme(address)) ?? []
+  return [host, path, code].flatMap((part) => (part.length > maxUnbrokenLength ? part.split(/(?=[./-])/) : part || []))
 }
 
 /** Whether everyone follows the wall on a shared screen, where a link is of more use than a QR code. */
@@ -27,18 +28,20 @@ function invitationText(board: Record<'closed' | 'offersNotes' | 'online' | 'isT
   return board.isTable ? t('Scan to join this table') : t('Join on your phone')
 }
 
+type Props = { address: string; code?: string | undefined; table?: number | undefined }
+
 /**
  * Shows the board's URL and, unless the event is online, its QR code. Both open the board at `table`. Once the board is
  * closed, they lead to the notes, if it offers them.
  */
-export function HowToJoin({ address, table }: { address: string; table?: number | undefined }): ReactNode {
+export function HowToJoin({ address, code, table }: Props): ReactNode {
   const closed = useBoard(({ view }) => view.stage === 'closed')
   const shut = useBoard(({ view, rests }) => rests || view.cancelled || (view.locked && !closed))
   const offersNotes = useBoard(({ meeting }) => closed && meeting !== null && offersNotesByEmail(meeting))
   const online = useIsOnline()
   if (shut) return null
-  const target = table ? `${address}?table=${table}` : address
-  const parts = splitUrlForWrapping(online ? target : address)
+  const target = linkWithCode(table ? `${address}?table=${table}` : address, code)
+  const parts = splitUrlForWrapping(online ? target : linkWithCode(address, code))
   const style = { '--characters': Math.max(...parts.map(({ length }) => length)) } as CSSProperties
   return (
     <div className={online ? 'wall-link' : 'wall-join'}>

@@ -22,6 +22,7 @@ import { ClosedBoardWall } from './closed-board-wall.tsx'
 import { DiscussionWall } from './discussion.tsx'
 import { HowToJoin, useIsOnline } from './how-to-join.tsx'
 import { ProposeAndVoteWall } from './propose-and-vote.tsx'
+import { useRoomCode } from './use-room-code.ts'
 
 export type WallEvent = MeetingEnd & {
   title: string
@@ -42,6 +43,8 @@ type Props = {
   event: WallEvent
   /** The board's short link. Null on a practice board, which no one can join. */
   address: string | null
+  /** The wall was opened from Share. */
+  showsRoomLink?: boolean
   table?: number | undefined
   /** Shown at the end of the header. */
   action?: ReactNode
@@ -57,13 +60,14 @@ export function WallScreen({ first, ...wall }: Props & { first: InitialBoardStat
   )
 }
 
-export function Wall({ event: first, address, table: asked, action }: Props): ReactNode {
+export function Wall({ event: first, address, showsRoomLink = false, table: asked, action }: Props): ReactNode {
   const phase = useBoard(({ view }) => (view.cancelled ? 'closed' : view.phase))
   const split = useBoard(({ view }) => view.tables !== undefined)
   const table = useBoard(({ view }) => view.tables?.find(({ number }) => number === asked)?.number)
   const tableLabel = useBoard(({ view }) => table && tableLabelOf(view, table))
   const event = useLiveEvent(first)
   const online = useIsOnline()
+  const code = useRoomCode(showsRoomLink)
   const now = useCurrentMinute()
   // Unlike a guest's page, the wall of a canceled event has no thanks or next date, even if its board reached a topic.
   const showsFollowUp = useBoard(
@@ -71,7 +75,7 @@ export function Wall({ event: first, address, table: asked, action }: Props): Re
   )
   // If the event was canceled, or its board was closed beforehand, there is nothing to join, and no notes to send.
   const howToJoin =
-    address && (showsFollowUp || phase !== 'closed') ? <HowToJoin address={address} table={table} /> : null
+    address && (showsFollowUp || phase !== 'closed') ? <HowToJoin address={address} code={code} table={table} /> : null
   const join = online ? null : howToJoin
   return (
     <main id={contentId} className="wall speckled">

@@ -19,13 +19,13 @@ export const generateMetadata = (): Metadata => ({ title: t('Big screen'), robot
 
 type Props = PageProps<'/events/[slug]/board/screen'>
 
-/** The wall: the board for a projector. Always the public view, even for a moderator. `?table=2` shows one table. */
+/** The wall: the board for a projector. Always the public view, even for a moderator. `?table=2` shows one table, and `?room=1` the room's link. */
 export default async function WallScreenPage({ params, searchParams }: Props): Promise<ReactNode> {
   const visitor = { kind: 'visitor' } as const
   const { slug: asked } = await params
-  const { table } = await searchParams
+  const { table, room } = await searchParams
   const event = await getEvent(visitor, asked)
-  if (event && event.slug !== asked) redirect(withCurrentQueryString(paths.wallScreen(event.slug), { table }))
+  if (event && event.slug !== asked) redirect(withCurrentQueryString(paths.wallScreen(event.slug), { table, room }))
   const board = event ? await getBoard({ sessionId: null, guest: null }, event.id) : null
   if (!event || !board?.ok) return missingWallPage(asked)
 
@@ -52,6 +52,7 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
       first={{ boardId: event.id, now, present, inRoom, viewer, view, me: null, meeting, publicly: true }}
       event={{ slug, ...meeting, next }}
       address={address}
+      showsRoomLink={room !== undefined}
       table={Number(table) || undefined}
     />
   )

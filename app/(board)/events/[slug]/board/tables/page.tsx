@@ -24,7 +24,7 @@ function whyNoCardsOf({ isDraft, isSplit }: { isDraft: boolean; isSplit: boolean
   return isSplit ? null : t('This board isn’t split into tables. Once a moderator splits it, the cards show up here.')
 }
 
-/** The cards to print for a split room. Only a moderator's cards include the admission code. */
+/** The cards to print for a split room. They have the room's link if the viewer may pass it on. */
 export default async function TableCardsPage({ params }: PageProps<'/events/[slug]/board/tables'>): Promise<ReactNode> {
   const actor = await currentActor()
   const { slug } = await params
@@ -33,7 +33,7 @@ export default async function TableCardsPage({ params }: PageProps<'/events/[slu
   const board = event && (await getBoard(await readClaim(await currentCookies(), event.id), event.id))
   if (!event || !board?.ok) return missingBoardPage()
 
-  const { tables, tableNames, joinCode, me } = board.value
+  const { tables, tableNames, joinCode, me, settings } = board.value
   const whyNoCards = whyNoCardsOf({ isDraft: !isPublicEvent(event), isSplit: Boolean(tables) })
   return (
     <CurrentSiteShell>
@@ -53,6 +53,7 @@ export default async function TableCardsPage({ params }: PageProps<'/events/[slu
             names={tables.map((_, at) => tableNames?.[at] ?? '')}
             address={shareableSiteUrl(env()) + (joinCode ? paths.joinBoard(joinCode) : paths.board(slug))}
             code={me?.code}
+            needsCode={settings.admission === 'code'}
           />
         ) : null}
       </Page>
