@@ -18,7 +18,7 @@ export function HideNameForm({ person: { id, nameHidden }, changeName }: Props):
       <p>
         {nameHidden
           ? t('Others see “Someone” instead of this name.')
-          : `${t('Is the name offensive? Others will see “Someone” instead.')} ${t('The notes lose this name beside its actions, and won’t get it back if you show it again.')}`}
+          : `${t('Is the name offensive? Others will see “Someone” instead.')} ${t('Saved notes lose this name beside its actions, and won’t get it back if you show it again.')}`}
       </p>
       <SubmitButton variant="secondary">{nameHidden ? t('Show name') : t('Hide name')}</SubmitButton>
     </SingleButtonForm>

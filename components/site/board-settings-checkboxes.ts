@@ -18,7 +18,7 @@ export function notesHiddenHintOf(membersOnly: boolean): string {
 
 /** What turning on the Chatham House Rule does to an event that has notes. */
 export const namesLeaveNotesText = (): string =>
-  t('The notes lose the names beside actions, and won’t get them back if you turn this off.')
+  t('Saved notes lose the names beside actions, and won’t get them back if you turn this off.')
 
 export const chathamHouseCheckbox = perLanguage(
   () =>

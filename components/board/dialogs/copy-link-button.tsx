@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { copiedLabelMs, copyLink, notCopiedText } from '#components/ui/share-link.ts'
-import { linkWithCode } from '#domains/board/model/room-link'
+import { linkWithCode } from '#lib/text/room-link'
 import { t } from '#lib/translation/t'
 
 type Props = { address: string; code: string | undefined }

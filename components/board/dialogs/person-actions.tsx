@@ -60,7 +60,7 @@ function HideOwnerNameButton({ person: { id, name } }: Props): ReactNode {
     openDialog({
       kind: 'confirm',
       title: t('Hide the name {name}?', { name: bidiIsolate(name) }),
-      text: t('The notes lose this name beside its actions, and won’t get it back if you show it again.'),
+      text: t('Saved notes lose this name beside its actions, and won’t get it back if you show it again.'),
       choices: [{ yes: t('Hide name'), command: { type: 'hide', what: 'person', targetId: id } }],
     })
 

@@ -1,6 +1,6 @@
 import { tabStorage } from '#components/ui/browser-storage.ts'
-import { codeOfFragment } from '#domains/board/model/room-link'
 import type { Id } from '#domains/board/model/state'
+import { codeOfFragment } from '#lib/text/room-link'
 
 // Not translated: a key.
 const keyOf = (boardId: Id) => `room code ${boardId}`

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { formatAdmissionCode, withoutUrlScheme } from '#components/board/parts/labels-and-formatting.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
-import { linkWithCode } from '#domains/board/model/room-link'
+import { linkWithCode } from '#lib/text/room-link'
 import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
 

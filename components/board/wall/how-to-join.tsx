@@ -5,7 +5,7 @@ import { offersNotesByEmail } from '#components/board/closing/offers-notes.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { withoutUrlScheme } from '#components/board/parts/labels-and-formatting.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
-import { linkWithCode } from '#domains/board/model/room-link'
+import { linkWithCode } from '#lib/text/room-link'
 import { t, tIn } from '#lib/translation/t'
 
 /** A host or path with more characters than this may wrap. */

@@ -7,7 +7,7 @@ import type { Env } from '#lib/env'
 /**
  * Prepares the data at startup. Creates the first organizer, if one is configured, and stores each event's calendar
  * UID, which must survive a change of the site's URL. Corrects events that were stored with older zone rules, and
- * texts with personal links.
+ * texts with secret links.
  * In local mode, also loads the sample community into an empty database, and adds a next event if none is planned.
  */
 export async function ensureInitialData(env: Env): Promise<void> {
@@ -34,8 +34,8 @@ export async function ensureInitialData(env: Env): Promise<void> {
   await storeAllEventUids()
   const { correctEventTimes } = await import('#domains/events/changes/commands-correct-times')
   await correctEventTimes()
-  const { mendAllPersonalLinks } = await import('#domains/notes/mend-personal-links')
-  await mendAllPersonalLinks()
+  const { mendAllSecretLinks } = await import('#domains/notes/mend-secret-links')
+  await mendAllSecretLinks()
   if (env.organizerEmail) {
     const { ensureFirstOrganizer } = await import('#domains/people/manage/commands-make-organizer')
     await ensureFirstOrganizer(env.organizerEmail)

@@ -7,7 +7,7 @@ import { type Answer, readEventStatus } from '#domains/board/store/read'
 import { refuseIfCanceledOrDraft, refuseNoSuchBoard, refuseNotJoined } from '#domains/board/write/access-refusals'
 import { boardQueues } from '#domains/board/write/command-queue'
 import { runCommandsOnLockedBoard } from '#domains/board/write/run-batch'
-import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
 import { db, type Tx } from '#lib/db/client'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { countBoardCommand } from '#lib/metrics/prometheus-metrics'
@@ -26,7 +26,7 @@ export async function runBoardCommand(
 ): Promise<Result<Answer>> {
   if (senderKeyOf(claim) === null) return refuseVisitor(claim, boardId)
 
-  const command = await withoutPersonalLinks(db(), sent)
+  const command = await withoutSecretLinks(db(), sent)
   return countBoardCommand(command.type, boardQueues().push(boardId, { type: 'command', claim, command, from }))
 }
 
@@ -71,7 +71,7 @@ export async function proposeTopicForMember(
   },
 ): Promise<Result<Answer>> {
   const { boardId, personId, name, nameHidden, going, byRsvpLink = false, commandId } = proposal
-  const title = await withoutPersonalLinks(tx, proposal.title)
+  const title = await withoutSecretLinks(tx, proposal.title)
 
   const command = parse(boardCommand, { id: commandId, type: 'propose', title })
   if (!command.ok) {

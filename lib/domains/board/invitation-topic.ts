@@ -14,7 +14,7 @@ import { findRsvp, lockEvent } from '#domains/events/store'
 import { findPersonByEmail, lockPerson } from '#domains/people/person/store'
 import { getSite } from '#domains/site/queries'
 import { createBoardIfMissing } from '#domains/site/store-create-board'
-import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
 import { db, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
@@ -45,7 +45,7 @@ export async function getMayProposeFromInvitation(sender: Sender, event: Invited
 /** Proposes the topic, or keeps it until the guest's RSVP is approved. A repeat with the same `id` changes nothing. */
 export function proposeFromInvitation(sender: Sender, eventId: Id, typed: Topic): Promise<Result<Proposed>> {
   return runTransactionOrRollBack(async (tx) => {
-    const topic = await withoutPersonalLinks(tx, typed)
+    const topic = await withoutSecretLinks(tx, typed)
 
     // With the event locked, no one approves the RSVP between reading it and keeping its topic.
     const person = await findPersonByEmail(tx, sender.email)

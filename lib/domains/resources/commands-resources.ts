@@ -9,7 +9,7 @@ import { deleteSuggestionsByUrl } from '#domains/resources/library/store'
 import { findResourceByUrl, mergeMentions, readNormalizedUrlKeys } from '#domains/resources/mentions/store'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { editConflict, fail, ok, type Result } from '#lib/result'
@@ -41,7 +41,7 @@ export async function lockAndCheckUrlIsFree(tx: Tx, url: string, ownId?: string)
 /** Adds a resource, unless its URL is already in the library. Deletes any pending suggestion of the same URL. */
 export async function addResource(actor: Actor, typed: NewResource): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
-  const input = await withoutPersonalLinks(db(), typed)
+  const input = await withoutSecretLinks(db(), typed)
   return transaction(async (tx) => {
     const marked = await lockAndCheckStartHere(tx, input)
     if (!marked.ok) return marked
@@ -71,7 +71,7 @@ export async function editResource(
   revision = 0,
 ): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
-  const input = await withoutPersonalLinks(db(), typed)
+  const input = await withoutSecretLinks(db(), typed)
   if (!isId(id)) return noSuchResource()
   return transaction(async (tx) => {
     const before = await store.readResource(tx, id)

@@ -1,7 +1,7 @@
 import { checkPicture } from '#domains/site/pictures/rules'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
 import { isSiteClosed, waitForAllServers } from '#lib/auth/site-access'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { loadSiteLanguage } from '#lib/db/site-language'
@@ -39,7 +39,7 @@ export type LogoChange = { bytes: Uint8Array<ArrayBuffer> | null; seen: number }
 /** Saves the settings, unless they were changed since `revision`. */
 export async function saveSiteSettings(actor: Actor, typed: SiteSettings, logo?: LogoChange): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can change site settings.'))
-  const input = await withoutPersonalLinks(db(), typed)
+  const input = await withoutSecretLinks(db(), typed)
   const { revision, about, format, problems, credits, call, conduct, privacy, imprint, ...withoutTexts } = input
   const { access, memberDomains, ...given } = withoutTexts
   const { contactEmail = null, accent: color, extensions = [], noThumbLimit, language = siteLanguage(), ...row } = given

@@ -3,23 +3,20 @@ import { boardDurationSchema, boardRuleChanges } from '#domains/site/schema-boar
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { findUrls, missingUrlMessage, withCleanUrls } from '#lib/markdown/urls'
 import { paths } from '#lib/paths'
+import { withoutRoomCodes } from '#lib/text/room-link'
 import { hasVisibleText, id, label, prose } from '#lib/text/schemas'
 import { type LazyText, t, tField, tLater } from '#lib/translation/t'
-import { withoutRoomCodes } from './room-link.ts'
 import { MAX_LET_IN, MAX_TABLES } from './state.ts'
 import { TEXT_LIMITS } from './text-limits.ts'
 
-const title = label(tField('The title'), TEXT_LIMITS.title).overwrite(withoutRoomCodes)
-const details = prose(tField('The details'), TEXT_LIMITS.details)
-  .refine((text) => !isTooSlowToParse(text), {
-    error: tLater('The details have too many brackets or marks inside each other. Remove some.'),
-  })
-  .overwrite(withoutRoomCodes)
+const title = label(tField('The title'), TEXT_LIMITS.title)
+const details = prose(tField('The details'), TEXT_LIMITS.details).refine((text) => !isTooSlowToParse(text), {
+  error: tLater('The details have too many brackets or marks inside each other. Remove some.'),
+})
 const oneLine = (name: LazyText) =>
   prose(name, TEXT_LIMITS.note, 'one')
     .refine(hasVisibleText, { error: () => t('{field} is missing.', { field: name() }) })
     .overwrite(withCleanUrls)
-    .overwrite(withoutRoomCodes)
 const lineText = oneLine(tField('The note'))
 const lineKind = z.enum(['note', 'takeaway', 'decision', 'action', 'link'], { error: tLater('Choose a kind of note.') })
 

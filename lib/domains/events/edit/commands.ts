@@ -21,7 +21,7 @@ import { createMissingSeriesEvents } from '#domains/events/series/commands-creat
 import * as store from '#domains/events/store'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
 import { db, runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
@@ -38,7 +38,7 @@ export async function createEvent(
   extras?: CoverAndVenue,
 ): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
-  const input = await withoutPersonalLinks(db(), typed)
+  const input = await withoutSecretLinks(db(), typed)
   const row = eventRowFromInput(input)
   if (!row.ok) return row
   const refusal = checkDaylightSavingTimes(input) ?? checkHasTimeAndPlace(row.value, new Date())
@@ -104,7 +104,7 @@ async function changeEvent(
   extras?: CoverAndVenue,
 ): Promise<Result<Outcome>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
-  const { request, choices } = await withoutPersonalLinks(db(), { request: typed, choices: typedChoices })
+  const { request, choices } = await withoutSecretLinks(db(), { request: typed, choices: typedChoices })
   return runTransactionOrRollBack(async (tx) => {
     const changes = await lockAndComputeEventChanges(tx, id, request)
     if (!changes.ok) return changes

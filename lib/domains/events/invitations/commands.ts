@@ -6,7 +6,7 @@ import { enqueueListMails, enqueueMail, enqueueMails, mailBatchSize } from '#dom
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { withoutPersonalLinks } from '#lib/auth/replace-secret-links'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'

@@ -15,7 +15,7 @@ import { setSeriesOwnerIfNone } from '#domains/events/roles/store-organizers'
 import { noSuchSeries } from '#domains/events/rules'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
 import { db, readDatabaseTime, runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
@@ -40,7 +40,7 @@ export async function createSeries(
   extras?: CoverAndVenue,
 ): Promise<Result<{ id: string }>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
-  const input = await withoutPersonalLinks(db(), typed)
+  const input = await withoutSecretLinks(db(), typed)
   const row = toSeriesRow(input)
   if (!row.ok) return row
   return runTransactionOrRollBack(async (tx) => {
@@ -72,7 +72,7 @@ export async function editSeries(
   extras?: CoverAndVenue,
 ): Promise<Result<StoppedMessage[]>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
-  const { input, choices } = await withoutPersonalLinks(db(), { input: typed, choices: typedChoices })
+  const { input, choices } = await withoutSecretLinks(db(), { input: typed, choices: typedChoices })
   return runTransactionOrRollBack<StoppedMessage[]>(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()

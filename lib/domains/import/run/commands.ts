@@ -17,7 +17,7 @@ import type { ImportOptions } from '#domains/import/schema'
 import { beginImport } from '#domains/import/store'
 import { formatFileAndLine, type OnProgress, type Report } from '#domains/import/view'
 import { runAbortablePreview } from '#domains/import/yield-to-event-loop'
-import { mendPersonalLinks } from '#domains/notes/mend-personal-links'
+import { mendSecretLinks } from '#domains/notes/mend-secret-links'
 import { readSite } from '#domains/site/store'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -78,7 +78,7 @@ export async function importOpenedFiles(
     if (!options.dryRun) await beginImport(tx)
     const compared = await applyPlan(tx)
     if (!compared.ok) return compared
-    if (!options.dryRun && !plan.people) await mendPersonalLinks(tx)
+    if (!options.dryRun && !plan.people) await mendSecretLinks(tx)
 
     const report = reportOf(plan, compared.value)
     if (!options.dryRun && report.counts.new > 0)

@@ -14,7 +14,7 @@ import type { NotesExtras, NotesVisibility } from '#domains/notes/view'
 import { readPictureSizes } from '#domains/site/pictures/store'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import { pictureIdOf } from '#lib/markdown/links'
@@ -218,7 +218,7 @@ async function prepareChange(
 ): Promise<Result<store.NotesChange & { text: Rendered }>> {
   const { event, notes } = meeting
   const { becomes } = effects[intent]
-  const input = await withoutPersonalLinks(tx, typed)
+  const input = await withoutSecretLinks(tx, typed)
   const text = renderNotesMarkdown(await withoutUnnamedOwners(tx, event.id, input))
   if (!text.ok) return text
 

@@ -35,7 +35,7 @@ export async function checkNothingUnpublishable(
   const refused = found.filter((text) => !known.includes(text))
   if (refused.length === 0) return ok(null)
 
-  const message = t('Readers can’t get the link to join, or what was hidden or taken back. Remove this: {texts}', {
+  const message = t('The link to join isn’t for readers, nor is what was hidden or taken back. Remove this: {texts}', {
     texts: refused.join(' · '),
   })
   return invalidText('private-text', message)

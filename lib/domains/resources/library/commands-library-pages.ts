@@ -1,7 +1,7 @@
 import { saveVersion } from '#domains/site/store-text-versions'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'
@@ -46,7 +46,7 @@ export async function createEntry(
   intent: EntryIntent,
 ): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
-  const input = await withoutPersonalLinks(db(), typed)
+  const input = await withoutSecretLinks(db(), typed)
   const text = renderLibraryPageMarkdown(input.markdown, intent)
   if (!text.ok) return text
   return transaction(async (tx) => {
@@ -142,7 +142,7 @@ export async function saveEntry(
 ): Promise<Result<{ slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   if (!isId(which.id)) return noSuchEntry()
-  const input = await withoutPersonalLinks(db(), typed)
+  const input = await withoutSecretLinks(db(), typed)
   if (!input) return unpublishEntry(actor, which.id)
   const text = renderLibraryPageMarkdown(input.markdown, intent)
   if (!text.ok) return text

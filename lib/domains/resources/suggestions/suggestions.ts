@@ -13,7 +13,7 @@ import type { NewResource } from '#domains/resources/store-bulk-add'
 import { addManyResources } from '#domains/resources/store-bulk-add'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { withoutPersonalLinks } from '#lib/auth/replace-personal-links'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
 import { db, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { type FetchLimits, fetchExternalPage } from '#lib/http/outgoing/fetch-external-page'
@@ -40,7 +40,7 @@ export const maxPendingSuggestions = 20
 /** Suggests a resource. Only organizers and the member see it until it is approved. Repeating it changes nothing. */
 export async function suggestResource(actor: Actor, typed: SuggestionInput): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
-  const input = await withoutPersonalLinks(db(), typed)
+  const input = await withoutSecretLinks(db(), typed)
   return transaction(async (tx) => {
     if (!(await lockPerson(tx, actor.id))) return signInFirst()
     const claimed = await lockAndCheckUrlIsFree(tx, input.url)

@@ -22,7 +22,7 @@ function refusalsOf({ isPublished }: NotesPageData): Map<string, string> {
 
   return new Map([
     ['edited-meanwhile', changed],
-    ['private-text', t('Nothing was published or shared just now: these notes have something that readers can’t get.')],
+    ['private-text', t('Nothing was published or shared just now: these notes have something to remove first.')],
     ['readers-changed', readersChangedText()],
     ['unsaved', t('Nothing was published or sent. Save or discard your changes first.')],
   ])

@@ -6,7 +6,7 @@ import { saveOrSendMessage } from '#domains/events/messages/commands'
 import { messageBody } from '#domains/events/messages/schema'
 import { importFile } from '#domains/import/run/commands'
 import { publishNotes } from '#domains/notes/editing/commands'
-import { mendAllPersonalLinks } from '#domains/notes/mend-personal-links'
+import { mendAllSecretLinks } from '#domains/notes/mend-secret-links'
 import { createEntry } from '#domains/resources/library/commands-library-pages'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
@@ -78,15 +78,27 @@ it('stores the event’s public address wherever a personal link is pasted', asy
   expect(await tablesWith(personal.publicUrl)).toEqual(expect.arrayContaining(everywhere))
 })
 
+it('keeps the code of a room’s link only in a message, also when it mends stored texts', async () => {
+  const publicUrl = `${env().siteUrl}/b/ABC234?table=2`
+  const link = `${publicUrl}#KXM7PQ2WZ9`
+  await pasteEverywhere({ ...(await aPersonalLink()), link })
+  expect(await tablesWith('KXM7PQ2WZ9')).toEqual(['GuestMessage'])
+  expect(await tablesWith(publicUrl)).toEqual(expect.arrayContaining(everywhere))
+
+  await db().line.updateMany({ data: { text: link } })
+  await mendAllSecretLinks()
+  expect(await tablesWith('KXM7PQ2WZ9')).toEqual(['GuestMessage'])
+})
+
 it('mends stored texts, once their domain is known as an earlier one', async () => {
   const personal = await aPersonalLink(oldSite)
   const { eventId, notes } = await pasteEverywhere(personal)
-  await mendAllPersonalLinks()
+  await mendAllSecretLinks()
   expect(await tablesWith(personal.signature)).toEqual(expect.arrayContaining(everywhere))
   const { revision } = await notes()
 
   rememberOldDomain()
-  await mendAllPersonalLinks()
+  await mendAllSecretLinks()
   expect(await tablesWith(personal.signature)).toEqual([])
   expect(await notes()).toMatchObject({ revision, slidesUrl: personal.publicUrl })
   expect(accepted(await getBoard(stranger, eventId)).topics.map(({ title }) => title)).toContain(personal.publicUrl)

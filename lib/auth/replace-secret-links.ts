@@ -2,6 +2,7 @@ import type { Tx } from '#lib/db/client'
 import { env } from '#lib/env'
 import { lruCache } from '#lib/lru'
 import { paths } from '#lib/paths'
+import { withoutRoomCodes } from '#lib/text/room-link'
 import { ownPersonalLinkPattern } from './personal-links.ts'
 
 const patterns = lruCache<RegExp>(2)
@@ -35,7 +36,7 @@ const idOf = (typed: string) => typed.replace(/\\?-|%(?:25)?2d/gi, '-').toLowerC
 
 /**
  * Replaces this site's personal links in all strings of `input`: with the public address of their event, or else with
- * the home page's. Call it on every text that others will read. Without such a link, it asks the database nothing.
+ * the home page's. Without such a link, it asks the database nothing.
  */
 export async function withoutPersonalLinks<T>(tx: Tx, input: T): Promise<T> {
   const pattern = linkPattern()
@@ -52,4 +53,12 @@ export async function withoutPersonalLinks<T>(tx: Tx, input: T): Promise<T> {
     return env().siteUrl + (slug ? paths.event(slug) : paths.home())
   }
   return mapStrings(input, (text) => text.replace(pattern, publicUrlOf))
+}
+
+/**
+ * Also turns a room's link into the board's public one. Call it on every text that a page shows to others. An email may
+ * pass the room's link on.
+ */
+export async function withoutSecretLinks<T>(tx: Tx, input: T): Promise<T> {
+  return mapStrings(await withoutPersonalLinks(tx, input), withoutRoomCodes)
 }
