@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { strFromU8, unzipSync } from 'fflate'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { paths } from '#lib/paths'
 import { aReminderLink } from '#tests/site/support/reminder-link'
 import {
@@ -13,6 +13,7 @@ import {
 import { siteUrl } from '#tests/site/support/shared-site'
 import { type Answer, answersFrom, readable, telling } from '#tests/site/support/telling'
 import { readFrames } from '#tests/support/network/sse'
+import { act, actionIds, ask } from '#tests/support/roles/ask'
 import { cell, type Role, roles } from '#tests/support/roles/roles'
 import {
   insert,
@@ -23,6 +24,7 @@ import {
   reachSite,
   type Site,
   settled,
+  signedIn,
   type World,
 } from '#tests/support/roles/world'
 
@@ -409,6 +411,51 @@ describe('a live meeting with private notes', () => {
     expect(telling(sent, note)).toEqual([])
     expect(telling(sent, roomCode)).toEqual([])
   })
+})
+
+test('names the erased owner of an action nowhere, not even to organizers', async () => {
+  const event = await meeting(site, { startsAt: hours(-0.5), endsAt: hours(0.5) })
+  const next = await meeting(site, { startsAt: hours(2), endsAt: hours(3) })
+  onTestFinished(async () => void (await site.client.query('DELETE FROM "Event" WHERE id = $1', [event.id])))
+  const board = `${site.base}/api/boards/${event.id}`
+  const notesUrl = `${site.base}/api/organize/events/${event.id}/notes`
+  const { organizer } = world.cookies
+
+  const personId = randomUUID()
+  const email = `${personId}@example.org`
+  await insert(site, 'Person', { id: personId, email, name: 'Ottoline Quill' })
+  const owner = await signedIn(site, personId)
+  const topicId = await post(board, owner, 'commands', { type: 'propose', title: 'Runbooks' })
+  const action = { type: 'add-line', topicId, kind: 'action', text: 'Write the numbatdoc' }
+  await post(board, owner, 'commands', { ...action, ownerId: (await look(board, owner)).me?.id })
+  await post(board, organizer, 'commands', { type: 'set-phase', phase: 'discussing' })
+  await post(board, organizer, 'commands', { type: 'start-topic', topicId })
+
+  await ask(notesUrl, organizer, { action: 'close-board' })
+  const { notes } = await (await fetch(notesUrl, { headers: { cookie: organizer } })).json()
+  await ask(notesUrl, organizer, { action: 'publish', markdown: notes.markdown, revision: notes.revision })
+
+  const addresses = new Set([
+    ...[event, next].flatMap((one) => Object.keys(readable({ ...world, event: one, noted: event }))),
+    ...['/search?q=numbatdoc', '/api/search?q=numbatdoc'],
+  ])
+  for (const mailbox of ['/local/mail', '/api/local/mail']) addresses.delete(mailbox)
+  const sentToOrganizer = async () => {
+    await settled(site)
+    await site.client.query('DELETE FROM "RateLimit"')
+    return answersFrom(site, world, 'organizer', addresses)
+  }
+  const places = [paths.notes(event.slug), '/api/search?q=numbatdoc', '/organize', paths.board(next.slug)]
+  expect(telling(await sentToOrganizer(), 'Ottoline')).toEqual(expect.arrayContaining(places))
+
+  const erase = actionIds().get('organize/people/[id]/erase/actions.ts forget') ?? ''
+  expect(await act(site.base + paths.organizeErase(personId), erase, organizer, { personId, email }, false)).toBe(
+    'done',
+  )
+
+  const sent = await sentToOrganizer()
+  expect(telling(sent, 'Ottoline')).toEqual([])
+  expect(telling(sent, 'Write the numbatdoc')).toEqual(expect.arrayContaining([paths.notes(event.slug), '/organize']))
 })
 
 describe('notes that are shared by link', () => {
