@@ -1,4 +1,4 @@
-import { deepStrictEqual, doesNotMatch, match } from 'node:assert'
+import { deepStrictEqual, doesNotMatch, fail, match } from 'node:assert'
 import fc from 'fast-check'
 import { publishNotes, saveNotes } from '#domains/notes/editing/commands'
 import { removeUnpublishableFromNotes } from '#domains/notes/editing/commands-remove-unpublishable'
@@ -22,7 +22,8 @@ const [owner, quitter, listener] = names
 const notesOf = (eventId: string) => db().notes.findUniqueOrThrow({ where: { eventId } })
 
 const takeOnAction = board.stepOf(owner, 'takes on an action, and pastes their own link into it', (scene) => {
-  const link = `${env().siteUrl}/rsvp/${lastToken(scene.user.account?.inbox ?? [], 'rsvp')}`
+  const inbox = scene.world.people.find(({ name }) => name === owner)?.inbox ?? []
+  const link = `${env().siteUrl}/rsvp/${lastToken(inbox, 'rsvp')}`
   const action = { type: 'add-line', kind: 'action', text: `Pass on ${link}` } as const
   return send(scene, ({ current, me }) => current && me && { ...action, topicId: current.topicId, ownerId: me.id })
 })
@@ -77,7 +78,11 @@ export const privateTextPlans: fc.Arbitrary<Plan> = fc.record({
     board.publishDraft,
     expectNotes(new RegExp(`Pass on <\\S+/events/\\S+> \\(${owner}\\).*I may stay`, 's'), /quit|\/rsvp\//),
     board.command(owner, { type: 'remove-takeaway' }),
-    board.stepOf(owner, 'deletes their account', ({ world, user }) => deleteAccountOf(world, user, false)),
+    board.stepOf(
+      owner,
+      'deletes their account',
+      async ({ world, user }) => (await deleteAccountOf(world, user, false)) ?? fail('The account stayed.'),
+    ),
     expectNotes(/Ask for the range.*Pass on <\S+>$/ms, new RegExp(`I may stay|${owner}`)),
   ),
 })

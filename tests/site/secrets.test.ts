@@ -371,7 +371,8 @@ describe('a live meeting with private notes', () => {
     await moderate({ type: 'add-line', topicId, kind: 'takeaway', text: 'Expect wombatlayoffs' })
     await moderate({ type: 'add-line', topicId, kind: 'action', text: 'Plan the wombatlayoffs', ownerId })
 
-    roomCode = (await look(board, world.cookies.organizer)).me?.code ?? 'missing'
+    roomCode = (await look(board, world.cookies.organizer)).me?.code ?? ''
+    expect(roomCode).toHaveLength(10)
     await moderate({ type: 'propose', title: 'Join us', details: `${site.base}${paths.board(event.slug)}#${roomCode}` })
     await settled(site)
 

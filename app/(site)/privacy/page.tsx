@@ -180,6 +180,9 @@ function WhatAnyoneSees(): ReactNode {
       {t(
         'Anyone can see our events, how many people are going, the names of those who chose to show theirs, the topics on each board without their authors, and the published notes. A board’s own notes are public too, unless the board says that only people who take part can read them. People on the same board can see your name there. If an event has private notes or the Chatham House Rule, only people who took part can see your name once it’s over. Under that rule, no one sees what you proposed, wrote, or voted for. Members can find you in the search only if you turn that on.',
       )}{' '}
+      {t(
+        'To read private notes, one also needs a seat, a check-in, a role or the room’s link, or to be let in by a reader.',
+      )}{' '}
       {eventNotesText()}
     </p>
   )

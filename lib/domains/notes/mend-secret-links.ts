@@ -22,6 +22,7 @@ const tables: TextTable[] = [
     rendered: 'summaryTree',
   },
   { table: 'Event', texts: ['inviteNote'], isEmail: true },
+  { table: 'Venue', texts: ['directions'] },
   { table: 'Topic', texts: ['title', 'details'] },
   { table: 'Line', texts: ['text'] },
   { table: 'Notes', texts: ['markdown', 'photos', 'recordingUrl', 'slidesUrl', 'takenBack'], rendered: 'tree' },

@@ -246,7 +246,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
         { text: t('We deleted your account, your name, and your email address. This is our last email.') },
         {
           text: t(
-            'What you wrote on boards stays there without your name, unless you chose to delete it. Meeting notes keep your name only where someone typed it. To have that removed, ask an organizer.',
+            'What you wrote on boards stays there without your name, unless you chose to delete it. Meeting notes keep your name where someone typed it. To have that removed, ask an organizer.',
           ),
         },
         { text: t('Reports you sent stay with the organizers, without your email address.') },

@@ -1,6 +1,7 @@
 import { anonymizePersonOnBoard } from '#domains/board/commands-anonymize'
 import { readBoardIdsOfPerson, readGuestsNamedAfterPerson } from '#domains/board/store/anonymize'
 import { readTopicCopies } from '#domains/board/store/carry-over'
+import { lockBoard } from '#domains/board/store/read'
 import { releaseRoles } from '#domains/events/roles/commands-release-and-restore'
 import { notifyOrganizersOfDeletedModerator } from '#domains/events/roles/deleted-moderators'
 import { listEventIdsShowingOffers, removeOfferRows } from '#domains/events/roles/store-with'
@@ -61,7 +62,7 @@ export async function deletePersonAsOrganizer(
 ): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can erase someone’s data.'))
 
-  const account = await transaction((tx) => accountIdToDelete(tx, input))
+  const account = await transaction((tx) => findOrCreateAccountToDelete(tx, input))
   if (!account.ok) return account
 
   const personId = account.value
@@ -80,7 +81,10 @@ export async function deletePersonAsOrganizer(
 }
 
 /** A subscriber without an account gets one first, so that everyone is deleted in one way, and imports skip them afterward. */
-async function accountIdToDelete(tx: Tx, input: { personId: string; email: string }): Promise<Result<string>> {
+async function findOrCreateAccountToDelete(
+  tx: Tx,
+  input: { personId: string; email: string },
+): Promise<Result<string>> {
   const subscription = await tx.subscription.findUnique({ where: { id: input.personId } })
   if (!subscription) return ok(input.personId)
   if (subscription.email !== input.email) return notTheirAddress()
@@ -151,7 +155,8 @@ async function erasePersonFromBoard(
   words: boolean,
   copies?: string[],
 ): Promise<void> {
-  // The notes come first, while the board still has the name.
+  // The notes change first, while the board still has the name. But a board is locked before its notes (rule 1).
+  await lockBoard(tx, boardId)
   const guestIds = (await readGuestsNamedAfterPerson(tx, personId)).map(({ id }) => id)
   await removeOwnerNames(tx, boardId, { OR: [{ personId }, { id: { in: guestIds } }] })
 

@@ -4,6 +4,7 @@ import { getBoard } from '#domains/board/queries'
 import { editEvent } from '#domains/events/edit/commands'
 import { saveOrSendMessage } from '#domains/events/messages/commands'
 import { messageBody } from '#domains/events/messages/schema'
+import { saveVenue } from '#domains/events/venue/venue'
 import { importFile } from '#domains/import/run/commands'
 import { publishNotes } from '#domains/notes/editing/commands'
 import { mendAllSecretLinks } from '#domains/notes/mend-secret-links'
@@ -32,11 +33,11 @@ async function aPersonalLink(site = env().siteUrl) {
     data: { id: newId(), eventId: next.id, personId: ana.id, status: 'going', queuedAt: new Date() },
   })
   const token = linkOf(next, rsvp.id, ana.email)
-  const signature =
-    token
-      .split('.')
-      .at(-1)
-      ?.match(/[a-z\d]{8}/i)?.[0] ?? token
+  // Its longest run of letters and digits, since Markdown spells the signs in several ways.
+  const [signature = token] = token
+    .slice(-33)
+    .split(/[_-]/)
+    .toSorted((a, b) => b.length - a.length)
   return { next, link: `${site}/rsvp/${token}`, signature, publicUrl: `${env().siteUrl}/events/${next.slug}` }
 }
 
@@ -63,12 +64,14 @@ async function pasteEverywhere({ link, next }: Awaited<ReturnType<typeof aPerson
   accepted(await publishNotes(organizer, eventId, { markdown: `${markdown}\n${link}`, revision, slidesUrl: link }))
   accepted(await createEntry(organizer, { ...anEntry, description: link, markdown: `See ${link}` }, 'publish'))
   accepted(await editEvent(organizer, next.id, undefined, { summary: `RSVP at ${link}` }))
+  await db().event.update({ where: { id: next.id }, data: { mode: 'in-person', place: 'The café' } })
+  accepted(await saveVenue(organizer, { id: next.id, directions: `See ${link}` }))
   const message = { id: newId(), eventId: next.id, subject: 'Hello', markdown: link, going: true, intent: 'save' }
   accepted(await saveOrSendMessage(organizer, messageBody.parse(message)))
   return { eventId, notes }
 }
 
-const everywhere = ['Entry', 'Event', 'GuestMessage', 'Line', 'Notes', 'TextVersion', 'Topic']
+const everywhere = ['Entry', 'Event', 'GuestMessage', 'Line', 'Notes', 'TextVersion', 'Topic', 'Venue']
 
 it('stores the event’s public address wherever a personal link is pasted', async () => {
   const personal = await aPersonalLink()

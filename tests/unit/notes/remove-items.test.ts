@@ -114,3 +114,14 @@ it('removes a name after an action that an editor has added to, and no name that
 
   expect(withoutOwnerNames(notes(' (Mia)'), [{ texts: ['Write the doc'], names: ['Mia'] }])).toBe(notes(''))
 })
+
+it('removes a name after an action whose typo an editor has fixed, unless the action is still there too', () => {
+  const actions = [{ texts: ['Wirte the doc'], names: ['Mia'] }]
+
+  expect(withoutOwnerNames('- Write the doc (Mia)\n- Buy milk (Mia)', actions)).toBe(
+    '- Write the doc\n- Buy milk (Mia)',
+  )
+  expect(withoutOwnerNames('- Read the doc (Mia)\n- Wirte the doc (Mia)', actions)).toBe(
+    '- Read the doc (Mia)\n- Wirte the doc',
+  )
+})

@@ -16,7 +16,8 @@ import { applyWithNewNumbers, planReturnFromBreak } from '#domains/events/series
 import type { SeriesBreak } from '#domains/events/series/schema'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
+import { db, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { clearBreak, listSeriesWith, saveActivity } from './store.ts'
@@ -55,9 +56,10 @@ export async function planBreakChange(
 export async function takeSeriesBreak(
   actor: Actor,
   id: string,
-  input: SeriesBreak & { clearsDays?: boolean },
+  typed: SeriesBreak & { clearsDays?: boolean },
 ): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
+  const input = await withoutSecretLinks(db(), typed)
 
   return runTransactionOrRollBack(async (tx) => {
     const locked = await lockSeriesAndEvents(tx, id)

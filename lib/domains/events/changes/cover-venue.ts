@@ -9,6 +9,7 @@ import { getVenue } from '#domains/events/venue/venue'
 import { coverVersion, type PictureView } from '#domains/site/pictures/rules'
 import { isPictureStored } from '#domains/site/pictures/store'
 import type { Actor } from '#lib/auth/actor'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { pictureIdOf } from '#lib/markdown/links'
 import { paths } from '#lib/paths'
@@ -57,12 +58,14 @@ export async function saveCoverAndVenue(
   tx: Tx,
   owner: CoverOwner,
   { place, with: rows }: { place?: string | null | undefined; with?: WithRow[] | null | undefined },
-  extras: CoverAndVenue | undefined,
+  typed: CoverAndVenue | undefined,
 ): Promise<Result<null>> {
   for (const { name, picture } of rows ?? [])
     if (picture && !(await isPictureStored(tx, pictureIdOf(picture))))
       return wrongField('with', t('We don’t have the picture for “{name}”. Choose it again.', { name }))
-  if (!extras) return ok(null)
+  if (!typed) return ok(null)
+
+  const extras = await withoutSecretLinks(tx, typed)
   for (const name of ['cover', 'photo'] as const) {
     const id = extras[`${name}Id`]
     if (id && !extras[`${name}Removed`] && !(await isPictureStored(tx, id)))

@@ -7,7 +7,8 @@ import * as store from '#domains/events/recurrence/store'
 import { noSuchSeries } from '#domains/events/rules'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
+import { db, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import { fail, ok, type Result } from '#lib/result'
 import { localDateOf } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
@@ -36,8 +37,9 @@ export async function planSeriesEnd(tx: Tx, id: string, { after, reason }: Serie
 }
 
 /** Ends a series now, or after a day. Each guest of its later events gets one email with the reason. Idempotent. */
-export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promise<Result<null>> {
+export async function endSeries(actor: Actor, id: string, typed: SeriesEnd): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
+  const end = await withoutSecretLinks(db(), typed)
   return runTransactionOrRollBack(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()

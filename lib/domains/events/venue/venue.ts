@@ -11,6 +11,7 @@ import type { PictureView } from '#domains/site/pictures/rules'
 import { createPicture, type NewPicture } from '#domains/site/pictures/store'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordEventEdit } from '#lib/auth/audit-log'
+import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { isId } from '#lib/ids'
@@ -22,10 +23,11 @@ import { readVenue, saveVenueRow } from './store.ts'
 /** Saves a place's directions, door code and photo for all events there. What isn't sent stays. */
 export async function saveVenue(
   actor: Actor,
-  input: VenueInput,
+  typed: VenueInput,
   upload: Bytes = new Uint8Array(),
 ): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return eventEditRefusal()
+  const input = await withoutSecretLinks(db(), typed)
   const { id, directions, doorCode } = input
   const event = await findEvent(id)
   if (!event) return noSuchEvent()

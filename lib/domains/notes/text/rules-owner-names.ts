@@ -1,5 +1,5 @@
 import { escapeAllMarkdown } from '#lib/markdown/escape'
-import { hasWordsOf } from '#lib/text/find-in-markdown'
+import { hasWordsOf, normalizeForMatching } from '#lib/text/find-in-markdown'
 import { lineMarkdown } from './rules.ts'
 import { dueSuffix } from './rules-headings.ts'
 
@@ -26,19 +26,35 @@ export function namesAfter(text: string, markdown: string): string[] {
   })
 }
 
-function withoutName(line: string, name: string, texts: readonly string[]): string {
+const wordsOf = (text: string) => normalizeForMatching(text).match(/[\p{L}\p{N}]+/gu) ?? []
+
+function hasHalfTheWordsOf(item: string, text: string): boolean {
+  const present = new Set(wordsOf(item))
+  const words = wordsOf(text)
+  return words.length > 0 && words.filter((word) => present.has(word)).length >= words.length / 2
+}
+
+/** An item is the action if it has its words. Only if no item has, an editor may have reworded it. */
+function makeActionTest(lines: readonly string[], texts: readonly string[]): (item: string) => boolean {
+  const isVerbatim = (item: string) => texts.some((text) => hasWordsOf(item, text))
+  return (item) => isVerbatim(item) || (texts.some((text) => hasHalfTheWordsOf(item, text)) && !lines.some(isVerbatim))
+}
+
+function withoutName(line: string, name: string, isAction: (item: string) => boolean): string {
   const at = Math.max(line.lastIndexOf(` (${name})`), line.lastIndexOf(` (${name}, `))
   const before = line.slice(0, at)
-  if (at < 0 || !texts.some((text) => hasWordsOf(before, text))) return line
+  if (at < 0 || !isAction(before)) return line
 
   const after = line.slice(at + ` (${name}`.length)
   return after.startsWith(')') ? before + after.slice(1) : `${before} (${after.slice(', '.length)}`
 }
 
-/** Removes the owners' names after their actions, also if an editor has added words to an action. Dates stay. */
+/** Removes the owners' names after their actions, also if an editor has reworded an action a little. Dates stay. */
 export function withoutOwnerNames(markdown: string, actions: readonly OwnedAction[]): string {
   let lines = markdown.split('\n')
-  for (const { texts, names } of actions)
-    for (const name of names) lines = lines.map((line) => withoutName(line, name, texts))
+  for (const { texts, names } of actions) {
+    const isAction = makeActionTest(lines, texts)
+    for (const name of names) lines = lines.map((line) => withoutName(line, name, isAction))
+  }
   return lines.join('\n')
 }

@@ -53,11 +53,11 @@ class ItemRemover {
   }
 
   /** A heading that loses its words keeps what is below it, and one of ours goes with its last item. */
-  checkHeading(section: Section): void {
+  removeHeadingIfGone(section: Section): void {
     const { from, to, isBoardTopic } = section
     const words = wordsOf(this.#source[from] ?? '')
     const isOurs = isStandardSection(this.#source, section)
-    const isGone = !isOurs && this.#take([words])
+    const isGone = !isOurs && this.#listIfGone([words])
     if (!isGone && !(isOurs && this.#lines.slice(from, to).includes(null))) return
 
     const facts = isBoardTopic ? endOfRun(this.#source, from + 1, (line) => line.trim() === '') : from
@@ -67,11 +67,11 @@ class ItemRemover {
     else if (isGone) this.#lines[from] = `${'#'.repeat(section.level)} ${draftWords().untitled}`
   }
 
-  checkItem(at: number, isAction: boolean): void {
+  removeItemIfGone(at: number, isAction: boolean): void {
     const line = this.#source[at] ?? ''
     const words = wordsOf(line)
-    if (togetherWithPrefix.test(words)) this.#checkMergedTitles(at, words.replace(togetherWithPrefix, ''))
-    if (!this.#take(readingsOf(words, isAction))) return
+    if (togetherWithPrefix.test(words)) this.#removeGoneMergedTitles(at, words.replace(togetherWithPrefix, ''))
+    if (!this.#listIfGone(readingsOf(words, isAction))) return
 
     this.#lines[at] = null
     if (isQuote(line)) this.#removeQuoteIfEmpty(at)
@@ -79,7 +79,7 @@ class ItemRemover {
   }
 
   /** Whether the first reading that the board knows is gone. If so, it is listed. */
-  #take(readings: readonly string[]): boolean {
+  #listIfGone(readings: readonly string[]): boolean {
     const stateOf = (words: string) => (hasWords(words) ? this.#stateOf(wholeItemKeyOf(words)) : undefined)
     const known = readings.find(stateOf)
     if (known === undefined || stateOf(known) === 'visible') return false
@@ -92,9 +92,9 @@ class ItemRemover {
     return !this.#lines.slice(from, to).some(hasWords)
   }
 
-  #checkMergedTitles(at: number, titles: string): void {
+  #removeGoneMergedTitles(at: number, titles: string): void {
     const all = titles.split('; ')
-    const kept = this.#take([titles]) ? [] : all.filter((title) => !this.#take([title]))
+    const kept = this.#listIfGone([titles]) ? [] : all.filter((title) => !this.#listIfGone([title]))
     if (kept.length === all.length) return
 
     const line = (this.#source[at] ?? '').trimEnd()
@@ -129,8 +129,8 @@ export function withoutGoneItems(
   // From the end, since a heading or item stays only for what is left below it.
   for (let at = source.length - 1; at >= 0; at--) {
     const section = sections.get(at)
-    if (section) remover.checkHeading(section)
-    else remover.checkItem(at, actionLines.has(at))
+    if (section) remover.removeHeadingIfGone(section)
+    else remover.removeItemIfGone(at, actionLines.has(at))
   }
   return { markdown: remover.markdown, removed: [...new Set(remover.removed)] }
 }
