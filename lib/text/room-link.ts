@@ -4,10 +4,11 @@ import { codeAlphabet } from '#lib/ids'
 
 const code = `[${codeAlphabet}]{5}-?[${codeAlphabet}]{5}`
 const fragment = new RegExp(`^#(${code})$`, 'i')
-const pastedLink = new RegExp(
-  String.raw`(/b/[${codeAlphabet}]{6}|/events/[^/\s]+/board)(\?table=\d+)?#${code}(?![\w-])`,
-  'gi',
-)
+
+// A chat may add a query, and a mail scanner encodes the link inside its own.
+const slash = '(?:/|%2F)'
+const board = String.raw`${slash}b${slash}[${codeAlphabet}]{6}|${slash}events${slash}[\w-]{1,200}${slash}board`
+const pastedLink = new RegExp(String.raw`((?:${board})/?(?:(?:\?|%3F)[^\s#]{0,200}?)?)(?:#|%23)${code}(?![\w-])`, 'gi')
 
 export function linkWithCode(address: string, code: string | undefined): string {
   return code ? `${address}#${code}` : address
@@ -20,5 +21,5 @@ export function codeOfFragment(hash: string): string | undefined {
 
 /** Turns each room's link in a text into the public link, since topics are public, and notes may be published. */
 export function withoutRoomCodes(text: string): string {
-  return text.replace(pastedLink, '$1$2')
+  return text.replace(pastedLink, '$1')
 }

@@ -33,14 +33,14 @@ export function TableCards({ eventTitle, names, address, code, needsCode }: Prop
             text={linkWithCode(`${address}?table=${at + 1}`, code)}
             label={t('QR code of table {table}', { table: at + 1 })}
           />
-          <p>{howToJoinText(address, needsCode ? code : undefined)}</p>
+          <p>{needsCode ? howToJoinText(address, code) : howToJoinText(linkWithCode(address, code))}</p>
         </li>
       ))}
     </ul>
   )
 }
 
-function howToJoinText(url: string, code: string | undefined): ReactNode {
+function howToJoinText(url: string, code?: string): ReactNode {
   const address = <strong>{withoutUrlScheme(url)}</strong>
   return code
     ? tRich('Scan to join this table, or go to {address} and enter {code}', {

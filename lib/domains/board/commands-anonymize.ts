@@ -15,6 +15,7 @@ import { newId } from '#lib/ids'
  * Idempotent. The caller must hold the locks on the Person and Event rows, taken in that order (rule 1).
  * @param deleteTexts - also deletes the texts of their topics and notes
  * @param copies - ids of the topics on this board that are carried-over copies of the person's earlier topics
+ * @param whileNamed - runs first, while the board is locked and the person's participants still have their names
  */
 export async function anonymizePersonOnBoard(
   tx: Tx,
@@ -22,6 +23,7 @@ export async function anonymizePersonOnBoard(
   personId: Id,
   deleteTexts: boolean,
   copies: readonly Id[] = [],
+  whileNamed?: (participantIds: Id[]) => Promise<void>,
 ): Promise<void> {
   await runCommandsOnLockedBoard(tx, boardId, [], async (batch) => {
     const members = [...batch.board.participants.values()].filter((one) => one.personId === personId)
@@ -30,6 +32,7 @@ export async function anonymizePersonOnBoard(
     if (mine.length === 0 && copies.length === 0) return
     // Also anonymize the guest participants that the person used before signing in.
     const participantIds = [...mine, ...(await readMergedGuests(tx, boardId, mine))]
+    await whileNamed?.(participantIds)
     await unlinkAnonymousTopics(tx, boardId, participantIds)
     const id = newId()
     batch.system(

@@ -36,7 +36,7 @@ const quoted = (names: readonly string[]) => Prisma.raw(names.map((name) => `"${
 
 /** A quick test for the end of a token's id, or the start of a room's code. Few other texts have either. */
 const mayHaveLinkSql = ({ texts }: TextTable) =>
-  Prisma.sql`concat_ws(' ', ${quoted(texts)}) ~* ${String.raw`[0-9a-f]{12}(\\*\.|%(25)?2e)|(/b/\w{6}|/board|table=\d+)#`}`
+  Prisma.sql`concat_ws(' ', ${quoted(texts)}) ~* ${String.raw`[0-9a-f]{12}(\\*\.|%(25)?2e)|(/|%2f)(b(/|%2f)|board)\S*(#|%23)`}`
 
 /** Runs at each start, since an older release or a restore may have stored such links. */
 export async function mendAllSecretLinks(): Promise<void> {

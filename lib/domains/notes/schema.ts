@@ -54,6 +54,11 @@ export const notesActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('begin') }),
   z.object({ action: z.literal('close-board') }),
   z.object({ action: z.enum(['save', 'publish']), ...notesBody.shape }),
+  z.object({
+    action: z
+      .literal('remove-private-text')
+      .describe('Removes what `private-text` refuses from the saved notes, as a new revision.'),
+  }),
   z.object({ action: z.literal('unpublish') }),
   z.object({ action: z.literal('send-now') }),
   z.object({

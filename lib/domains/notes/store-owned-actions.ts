@@ -12,14 +12,14 @@ export const unnamedOwnersOf = (chathamHouse: boolean): Owners => (chathamHouse 
 export const erasedOwners: Owners = { personId: null, name: '' }
 
 /**
- * The actions that a board gives to these owners, also hidden and removed ones.
+ * The actions that a board gives to these owners, or gave them in a draft, also hidden and removed ones.
  * @param typed - notes to read the owners' names from, since the board no longer has those of erased people
  */
 export async function readOwnedActions(tx: Tx, eventId: string, owners: Owners, typed = ''): Promise<OwnedAction[]> {
   const select = { id: true, name: true, person: { select: { name: true } } } as const
   const chosen = await tx.participant.findMany({ where: { ...owners, boardId: eventId }, select })
   const ids = chosen.map(({ id }) => id)
-  const actions = ids.length > 0 ? await tx.line.findMany({ where: { boardId: eventId, ownerId: { in: ids } } }) : []
+  const actions = ids.length > 0 ? await tx.line.findMany({ where: { boardId: eventId, kind: 'action' } }) : []
   if (actions.length === 0) return []
 
   const namesOf = (people: typeof chosen) =>
@@ -31,8 +31,11 @@ export async function readOwnedActions(tx: Tx, eventId: string, owners: Owners, 
 
   return actions.map(({ id, text, ownerId }) => {
     const texts = [text, ...rewritten.filter(({ lineId }) => lineId === id).map((entry) => entry.text)]
+    const drafted = texts.flatMap((one) => namesAfter(one, written))
+    const owner = chosen.find((one) => one.id === ownerId)
+    if (!owner) return { texts, names: namesOf(chosen).filter((name) => drafted.includes(name)) }
+
     // Two people can take on the same action.
-    const earlier = texts.flatMap((one) => namesAfter(one, written)).filter((name) => !others.includes(name))
-    return { texts, names: [...new Set([...namesOf(chosen.filter((one) => one.id === ownerId)), ...earlier])] }
+    return { texts, names: [...new Set([...namesOf([owner]), ...drafted.filter((name) => !others.includes(name))])] }
   })
 }

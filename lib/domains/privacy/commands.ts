@@ -1,7 +1,6 @@
 import { anonymizePersonOnBoard } from '#domains/board/commands-anonymize'
-import { readBoardIdsOfPerson, readGuestsNamedAfterPerson } from '#domains/board/store/anonymize'
+import { readBoardIdsOfPerson } from '#domains/board/store/anonymize'
 import { readTopicCopies } from '#domains/board/store/carry-over'
-import { lockBoard } from '#domains/board/store/read'
 import { releaseRoles } from '#domains/events/roles/commands-release-and-restore'
 import { notifyOrganizersOfDeletedModerator } from '#domains/events/roles/deleted-moderators'
 import { listEventIdsShowingOffers, removeOfferRows } from '#domains/events/roles/store-with'
@@ -155,12 +154,9 @@ async function erasePersonFromBoard(
   words: boolean,
   copies?: string[],
 ): Promise<void> {
-  // The notes change first, while the board still has the name. But a board is locked before its notes (rule 1).
-  await lockBoard(tx, boardId)
-  const guestIds = (await readGuestsNamedAfterPerson(tx, personId)).map(({ id }) => id)
-  await removeOwnerNames(tx, boardId, { OR: [{ personId }, { id: { in: guestIds } }] })
+  const removeNames = (ids: string[]) => removeOwnerNames(tx, boardId, { id: { in: ids } })
+  await anonymizePersonOnBoard(tx, boardId, personId, words, copies, removeNames)
 
-  await anonymizePersonOnBoard(tx, boardId, personId, words, copies)
   if (await isUntouchedDraft(tx, boardId)) await enqueueJob(tx, 'redraft-notes', { boardId })
 }
 

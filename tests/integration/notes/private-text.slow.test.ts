@@ -90,7 +90,8 @@ it.each(withdrawals)('refuses a saved draft whose %s, until the button is presse
     expect(refused).toMatchObject({ failure: { code: 'private-text', message: expect.stringContaining(text) } })
 
   expect(codeOf(await removeUnpublishableFromNotes(member, eventId))).toBe('not-your-notes')
-  for (const _press of [1, 2]) accepted(await removeUnpublishableFromNotes(moderator, eventId))
+  accepted(await runNotesAction(moderator, eventId, { action: 'remove-private-text' }))
+  accepted(await removeUnpublishableFromNotes(moderator, eventId))
   expect((await notes()).revision).toBe(revision + 1)
 
   accepted(await write(publishNotes))
@@ -274,4 +275,16 @@ it('keeps the name of someone else who took on the same action', async () => {
   await erase()
 
   expect(await draft()).toContain('- Book the room\n- Book the room (Olga)\n')
+})
+
+it('removes a name after an action that has gone to someone else since', async () => {
+  const { send, erase, write, draft } = await aDraft()
+  accepted(await write(publishNotes))
+  const { id: lineId, text } = await db().line.findFirstOrThrow({ where: { kind: 'action' } })
+  await send({ type: 'reopen' })
+  await send({ type: 'edit-line', lineId, kind: 'action', text, ownerId: null })
+  expect(await draft()).toContain('Book the room (Zora)')
+
+  await erase()
+  expect(await withVersions()).not.toContain('(Zora)')
 })

@@ -253,6 +253,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     send: ({ event: { id } }) => ({ eventId: id }),
   },
+  'organize/events/[id]/notes/actions.ts removeUnpublishable': {
+    cells: ownModerator,
+    send: ({ event: { id } }) => ({ eventId: id }),
+  },
   'organize/events/[id]/notes/actions.ts writeNotes': {
     cells: ownModerator,
     send: ({ event: { id } }) => ({ eventId: id, revision: '0', markdown: 'Words.', intent: 'save' }),

@@ -3,6 +3,7 @@ import { dirname } from 'node:path'
 import { expect, it } from 'vitest'
 import { isPersonalLink, ownPersonalLinkPattern } from '#lib/auth/personal-links'
 import { escapeAllMarkdown } from '#lib/markdown/escape'
+import { withoutRoomCodes } from '#lib/text/room-link'
 
 const id = '0193c5d2-7b1a-7c3e-8f00-0123456789ab'
 const token = `${id}.t3k9qo.Zm9v_YmFy-YmF6cXV4Zm9vYmFyYmF6cXA`
@@ -34,6 +35,8 @@ it.each([
   [`OLD.example.org/invitation/${id}.${token}`, 'LINK'],
   [`http://www.tea.example.org:8080/undo-series/${id}.m4x1.${token}`, 'LINK'],
   [`webcal://tea.example.org/calendar/${token}/events.ics`, 'LINK'],
+  [`https://tea.example.org/events/2027-01-05-tea/calendar.ics?rsvp=${token}`, 'LINK'],
+  [`"/rsvp/${token}"`, '"LINK"'],
   [`[mine](/rsvp/${token})`, '[mine](LINK)'],
   [`https://scan.example.org/?url=${encodeURIComponent(link)}&data=1`, 'https://scan.example.org/?url=LINK&data=1'],
   [
@@ -55,3 +58,12 @@ it.each([
 ])('leaves %s alone', (text) => {
   expect(marked(text)).toBe(text)
 })
+
+it.each(['/b/ABC234#', '/b/ABC234/#', '/events/2027-01-05-tea/board?table=2&utm_source=chat#', '%2Fb%2FABC234%23'])(
+  'takes the code out of a room’s link that ends in %s',
+  (path) => {
+    expect(withoutRoomCodes(`See tea.example.org${path}KXM7PQ2WZ9!`)).toBe(
+      `See tea.example.org${path.replace(/#|%23/, '')}!`,
+    )
+  },
+)

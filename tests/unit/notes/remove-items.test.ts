@@ -94,7 +94,7 @@ it.each(['Mia Member', 'Member, Mia (she)', '*Mia* <b>', 'https://example.org/bu
   'finds and removes the name %s after its action',
   (owner) => {
     for (const due of [{}, { due: '2027-05-04' }]) {
-      const action: DraftLine = { kind: 'action', text: 'Write *the* doc (v2)', ...due }
+      const action: DraftLine = { kind: 'action', text: 'Read https://example.org/Lean_(coffee)~x *now*', ...due }
       const named = draftOf([aTopic('Docs', [{ ...action, owner }])])
 
       for (const names of [spellingsOf(owner), namesAfter(action.text, named)])

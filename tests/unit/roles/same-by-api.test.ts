@@ -38,6 +38,7 @@ const sameByApi: Readonly<Record<string, string | { none: string }>> = {
   'events/[id]/notes/actions.ts emailReaders': 'changeNotes save',
   'events/[id]/notes/actions.ts publishOrShare': 'changeNotes publish',
   'events/[id]/notes/actions.ts unpublish': 'changeNotes unpublish',
+  'events/[id]/notes/actions.ts removeUnpublishable': 'changeNotes remove-private-text',
   'events/[id]/notes/actions.ts sendNewLink': 'changeNotes send-new-link',
   'events/[id]/notes/actions.ts sendNow': 'changeNotes send-now',
   'events/[id]/notes/actions.ts stopSharing': 'changeNotes unpublish',

@@ -45,6 +45,7 @@ export default async function DeletePage({ searchParams }: PageProps<'/settings/
               'Your topics, notes, and votes stay on their boards, but without your name. No one can tell they were yours.',
             )}
           </li>
+          <li>{t('Meeting notes lose your name beside your actions, even if they’re published.')}</li>
           <li>{t('If others mentioned you by name, that stays. Ask the organizers to change it.')}</li>
         </ul>
       </Prose>

@@ -6,6 +6,7 @@ import type { Result } from '#lib/result'
 import { loadNotesForEditor, publishNotes, saveNotes, startNotes, unpublishNotes } from './commands.ts'
 import { closeBoardForNotes } from './commands-close-board.ts'
 import { emailNewLink, sendNotesEmailsNow } from './commands-emails.ts'
+import { removeUnpublishableFromNotes } from './commands-remove-unpublishable.ts'
 
 /** Runs one of the API's actions on an event's notes. */
 export function runNotesAction(actor: Actor, eventId: string, input: NotesAction): Promise<Result<null>> {
@@ -18,6 +19,8 @@ export function runNotesAction(actor: Actor, eventId: string, input: NotesAction
       return saveNotes(actor, eventId, input)
     case 'publish':
       return publishWithReviewDefaults(actor, eventId, input)
+    case 'remove-private-text':
+      return removeUnpublishableFromNotes(actor, eventId)
     case 'send-now':
       return sendNotesEmailsNow(actor, eventId)
     case 'send-new-link':

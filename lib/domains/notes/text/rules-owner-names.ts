@@ -36,7 +36,8 @@ function hasHalfTheWordsOf(item: string, text: string): boolean {
 
 /** An item is the action if it has its words. Only if no item has, an editor may have reworded it. */
 function makeActionTest(lines: readonly string[], texts: readonly string[]): (item: string) => boolean {
-  const isVerbatim = (item: string) => texts.some((text) => hasWordsOf(item, text))
+  const isVerbatim = (item: string) =>
+    texts.some((text) => normalizeForMatching(item).includes(normalizeForMatching(text)) || hasWordsOf(item, text))
   return (item) => isVerbatim(item) || (texts.some((text) => hasHalfTheWordsOf(item, text)) && !lines.some(isVerbatim))
 }
 
