@@ -4,6 +4,7 @@ import type { Instant, Meeting } from '#domains/board/model/state'
 import { meetingHasOpened } from '#domains/board/rules/meeting-time'
 import { reachedTopicsOf } from '#domains/board/view/reached-topics'
 import { isClosingRoundOpen } from '#domains/board/view/takeaways'
+import type { TakeawayView } from '#domains/board/view/view'
 
 /** Whether the viewer took part in the meeting, as the server has decided, and was not removed. */
 function tookPart({ me }: BoardState): boolean {
@@ -17,6 +18,11 @@ export function isAskedAboutMeeting(state: BoardState): boolean {
 
 export function mayWriteTakeaway(state: BoardState, now: Instant): boolean {
   return isAskedAboutMeeting(state) && !state.view.notesWithheld && isClosingRoundOpen(state.view, now)
+}
+
+/** Someone who can't read the notes, as after they became private, still sees their own takeaway, so that they can take it back. */
+export function shownTakeawaysOf({ view, me }: BoardState): TakeawayView[] {
+  return view.notesWithheld && me?.takeaway ? [me.takeaway] : (view.closing ?? [])
 }
 
 /** Whether people discussed a topic and closed the board once Join had opened, which may be before the start. */

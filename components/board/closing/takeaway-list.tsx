@@ -1,6 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
 import { MoreButton } from '#components/board/parts/more-button.tsx'
@@ -13,10 +14,11 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import type { TakeawayView } from '#domains/board/view/view'
 import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
+import { shownTakeawaysOf } from './closed-board.ts'
 
 /** Everyone's takeaways of the whole hour. If it `includesOwn`, the viewer's is the first. */
 export function TakeawayList({ includesOwn }: { includesOwn: boolean }): ReactNode {
-  const all = useBoard(({ view }) => view.closing) ?? []
+  const all = useBoard(shownTakeawaysOf, haveSameItems)
   const ownId = useBoard(({ me }) => me?.takeaway?.id)
 
   const own = includesOwn ? all.filter(({ id }) => id === ownId) : []

@@ -10,11 +10,12 @@ import { leavesNotesText } from '#components/board/topics/note-sheet.tsx'
 import { NoteText } from '#components/board/topics/topic-note-list.tsx'
 import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
+import { shownTakeawaysOf } from './closed-board.ts'
 import { useMayWriteTakeaway } from './closing-round.tsx'
 
 /** A takeaway of the closing round, with all that the viewer can do with it. */
 export function TakeawaySheet({ lineId }: { lineId: Id }): ReactNode {
-  const takeaway = useBoard(({ view }) => view.closing?.find(({ id }) => id === lineId))
+  const takeaway = useBoard((state) => shownTakeawaysOf(state).find(({ id }) => id === lineId))
   const mayChange = useBoard(({ me }) => me?.takeaway?.id === lineId) && !takeaway?.hidden
   const mayWrite = useMayWriteTakeaway()
   const { hasNotes } = useBoardEvent()

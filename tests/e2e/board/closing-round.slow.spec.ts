@@ -53,7 +53,7 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
   for (const [at, topicId] of topics.slice(0, 4).entries()) {
     const timeboxId = await moderate({ type: 'start-topic', topicId })
     for (const [nth, kind] of ['takeaway', 'decision', 'action'].slice(0, 1 + (at % 3)).entries())
-      await moderate({ type: 'add-line', topicId, kind, text: roomTopics[10 + at + nth] })
+      await moderate({ type: 'add-line', topicId, kind, text: `Next: ${roomTopics[10 + at + nth]}` })
     await moderate({ type: 'finish-topic', timeboxId })
   }
   await choosePhase(page, 'Closing round…')
@@ -130,10 +130,17 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
     expect(await draft()).not.toContain(lines[0].text)
     await publishFromReview(page)
     await expect(page.getByText('Published. Everyone can read them now.')).toBeVisible()
+
+    // Publishing has made the board's notes private, and this guest has only typed a name.
+    await expect(phone.getByText('The notes are private, so ask someone')).toBeVisible()
+    await expect(phone.getByRole('listitem').filter({ hasText: takeaways[0] })).toHaveCount(0)
+    await keepScreen(phone, 'an onlooker has their own takeaway')
     const sheet = await openMore(phone, 'Restore a backup every month')
     await expect(sheet).toContainText('This also leaves the published notes')
     await sheet.getByRole('button', { name: 'Take back' }).click()
     await expect.poll(draft).not.toContain('Restore a backup every month')
+    const { me } = await (await phone.request.get(`/api/boards/${id}`)).json()
+    await moderate({ type: 'let-in', participantIds: [me.id] })
     await phone.getByRole('button', { name: /^One sentence on “.The whole hour/ }).click()
     await expect(field).toHaveValue('')
     await field.fill('A late thought')
