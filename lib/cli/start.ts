@@ -4,7 +4,7 @@ import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { enableBuildCompileCache } from '#lib/cli/serve/builds'
 import { ensureInitialData } from '#lib/cli/serve/initial-data'
 import { adoptInstallationId } from '#lib/cli/serve/instance'
-import { renewProgramsForUpgrade } from '#lib/cli/serve/renew-programs'
+import { renewProgramsForUpgrade, switchToSupportedNode } from '#lib/cli/serve/renew-programs'
 import { findRunningSite, isUpgrade, pidOf } from '#lib/cli/serve/running'
 import { currentVersionFolder, serve } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, connectAndMigrateDatabase } from '#lib/cli/serve/site'
@@ -18,6 +18,7 @@ import { isProcessWithSignatureAlive } from '../programs/processes.mjs'
 // is already running, this upgrades it: it builds and migrates, then has the site's supervisor start the new version.
 
 await runCommand(async (lifecycle) => {
+  await switchToSupportedNode()
   const given = await checkEnvironment()
   const site = findRunningSite(given.port)
   const after = site && pidOf(site.signature) === Number(process.env.QUORUM_SUCCEEDS) ? site : null

@@ -23,7 +23,7 @@ const windows = process.platform === 'win32'
  * is raised, the new version is installed beside the old one, because the old one may still be running.
  */
 export const programs = {
-  nodejs: { title: 'Node 24', since: '24.16', before: '25', file: windows ? 'node.exe' : 'bin/node' },
+  nodejs: { title: 'Node 26', since: '26.0', before: '27', file: windows ? 'node.exe' : 'bin/node' },
   postgresql: {
     title: 'PostgreSQL 18',
     since: '18.4',

@@ -202,6 +202,8 @@ test(
   async () => {
     const { server, laptop } = await aServerWith(release.commit)
     const settings = server.read('/etc/quorum.env')
+    const runningPrograms = () => server.must('readlink /proc/[0-9]*/exe || true')
+    expect(await runningPrograms()).not.toContain('/nodejs-26')
 
     // An upgrade doesn't turn security updates on, so doctor must say that they are off.
     await server.must('systemctl disable apt-daily-upgrade.timer')
@@ -223,6 +225,7 @@ test(
       success(new RegExp(`replaces version ${release.name} .*Waiting for it.*A reload follows.* is running`, 's')),
     )
     expect(statuses).toEqual(['200'])
+    expect(await runningPrograms()).toContain('/nodejs-26')
     expect(upgraded.output.match(/password\b/g)).toHaveLength(2)
     expect(upgraded.output).toMatch(/package.tgz +100%/)
     expect(server.read('/etc/quorum.env')).toBe(settings)

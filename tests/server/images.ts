@@ -44,7 +44,7 @@ function runInImage(image: string, command: string) {
   return onHost('systemd-nspawn', ...options, '-D', image, 'sh', '-ec', `exec </dev/null; ${command}`)
 }
 
-/** A minimal Debian with sshd. It has what a server would download: an apt repository, Node 24 and PostgreSQL. */
+/** A minimal Debian with sshd. It has what a server would download: an apt repository, PostgreSQL, and the Node of this and of earlier releases. */
 async function makeFreshImage(image: string): Promise<void> {
   const packages = 'systemd,systemd-sysv,dbus,ca-certificates,curl,openssh-server'
   await onHost('unshare', '--mount', 'debootstrap', '--variant=minbase', `--include=${packages}`, 'bookworm', image)
@@ -62,7 +62,12 @@ async function makeFreshImage(image: string): Promise<void> {
   )
 
   // PostgreSQL's binaries contain their path, so install them under the one that they have in the container.
-  const install = `import('${resolve('lib/programs/install.mjs')}').then(async (m) => { await m.ensureProgram('nodejs'); await m.ensureProgram('postgresql') })`
+  const install = `import('${resolve('lib/programs/install.mjs')}').then(async (m) => {
+    await m.ensureProgram('nodejs')
+    await m.ensureProgram('postgresql')
+    Object.assign(m.programs.nodejs, { title: 'Node 24', since: '24.16', before: '25' })
+    await m.ensureProgram('nodejs')
+  })`
   const script = 'mount --bind "$0/srv" /srv && QUORUM_PROGRAMS=/srv/quorum/.data/programs "$1" -e "$2"'
   await onHost('unshare', '--mount', 'sh', '-c', script, image, process.execPath, install)
 

@@ -2,7 +2,7 @@ import { usableMemory } from '../../programs/memory.mjs'
 
 /** The limit of each half of V8's young generation, in MB. `npm run bench -- heap` compares it with others. */
 const semiSpaceMb = 16
-/** Node 24 takes at most a 64th of the memory by itself. With this much or less, our limit would only raise that. */
+/** Node takes at most a 64th of the memory by itself. With this much or less, our limit would only raise that. */
 const smallMemory = 64 * semiSpaceMb * 2 ** 20
 
 /**

@@ -3,19 +3,10 @@ import { existsSync, mkdirSync, realpathSync, renameSync, symlinkSync } from 'no
 import { join } from 'node:path'
 import process from 'node:process'
 import { ensureProgram, minimumNodeVersion } from '../../programs/install.mjs'
-import { exitWithError, printProgress } from '../../programs/output.mjs'
-
-/** The oldest Node that runs TypeScript. It is accepted only if `minimumNodeVersion` cannot be installed. */
-const oldestFallback = '22.18'
-
-/** @type {(version: string) => boolean} */
-const isNodeAtLeast = (version) => process.versions.node.localeCompare(version, 'en', { numeric: true }) >= 0
-
-/** Whether this Node decodes Windows-1252 correctly. Some releases of Node 22 to 25 treat it as Latin-1. */
-const readsWindows1252 = () => new TextDecoder('windows-1252').decode(Uint8Array.of(0x80)) === '€'
+import { exitWithError } from '../../programs/output.mjs'
 
 export function isSupportedNode() {
-  return isNodeAtLeast(minimumNodeVersion) && readsWindows1252()
+  return process.versions.node.localeCompare(minimumNodeVersion, 'en', { numeric: true }) >= 0
 }
 
 /** Returns the path of a suitable Node, and installs one if needed. Exits with a message if that fails. */
@@ -24,12 +15,6 @@ export async function ensureNode() {
   try {
     return await ensureProgram('nodejs')
   } catch (error) {
-    if (isNodeAtLeast(oldestFallback)) {
-      printProgress(`using this machine's Node ${process.versions.node}`)
-      if (!readsWindows1252())
-        printProgress('with this Node, imports of Windows-1252 files lose characters such as ’ and €')
-      return process.execPath
-    }
     return exitWithError(
       `${/** @type {Error} */ (error).message}\n\nTo start without this download, install Node ${minimumNodeVersion} or newer (this machine has ` +
         `${process.versions.node}). Also install PostgreSQL 13 or newer, or set DATABASE_URL.`,

@@ -11,9 +11,7 @@ import { isSupportedNode } from '../bootstrap/node.mjs'
 
 // A container runs on the Node of its base image, and never installs another.
 if (!isSupportedNode()) {
-  console.error(
-    `The base image has Node ${process.versions.node}. Use the latest Node 24 (${minimumNodeVersion} or newer): build with --pull.`,
-  )
+  console.error(`The base image has Node ${process.versions.node}. Use one with Node ${minimumNodeVersion} or newer.`)
   process.exit(1)
 }
 

@@ -2,6 +2,7 @@ import { realpathSync } from 'node:fs'
 import { readPackageMetadata } from '#lib/cli/package/packed'
 import { findProgram } from '../../programs/install.mjs'
 import { renewPrograms } from '../../programs/renew.mjs'
+import { ensureNode, isSupportedNode } from '../bootstrap/node.mjs'
 
 /**
  * Renews the site's own Node and PostgreSQL. If this process runs on the Node that was replaced, the
@@ -12,9 +13,16 @@ export async function renewProgramsForUpgrade(): Promise<void> {
   const runsOnOwnNode = ownNode !== null && realpathSync(ownNode) === process.execPath
 
   const renewed = await renewPrograms()
-  if (!runsOnOwnNode || !renewed.includes('nodejs')) return
+  if (runsOnOwnNode && renewed.includes('nodejs')) startOverOn(ownNode)
+}
 
+/** The previous release's supervisor starts this version with the Node that it remembers. Call this before opening anything. */
+export async function switchToSupportedNode(): Promise<void> {
+  if (!isSupportedNode()) startOverOn(await ensureNode())
+}
+
+function startOverOn(node: string): void {
   // run-packed.ts has taken the command's name out of the arguments.
   const command = readPackageMetadata() ? ['start'] : []
-  process.execve?.(ownNode, [ownNode, ...process.execArgv, ...process.argv.slice(1), ...command])
+  process.execve?.(node, [node, ...process.execArgv, ...process.argv.slice(1), ...command])
 }

@@ -4,6 +4,6 @@ import { existsSync } from 'node:fs'
 export function requirePreparedClone(): void {
   if (process.features.typescript && existsSync('lib/db/generated')) return
 
-  console.error('The tests need Node 24 and generated files. Run `npm run prepare` first, or use `npm test -- FILE`.')
+  console.error('The tests need Node 26 and generated files. Run `npm run prepare` first, or use `npm test -- FILE`.')
   process.exit(1)
 }

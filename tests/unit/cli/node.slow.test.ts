@@ -6,19 +6,16 @@ import { fakePrograms, offlineMicromamba } from '#tests/support/runner/fake-prog
 
 // @not-in-check because it starts Node many times.
 
-type Machine = { version: string; latin1?: boolean; offline?: boolean }
+type Machine = { version: string; offline?: boolean }
 
-/** Runs Node as if it had this version, and with `latin1` the fault of decoding Windows-1252 as Latin-1. */
-function runAs({ version, latin1, offline }: Machine, args: string[]) {
+/** Runs Node as if it had this version. */
+function runAs({ version, offline }: Machine, args: string[]) {
   const programs = fakePrograms({})
   if (!offline) {
-    mkdirSync(join(programs, 'nodejs-24.16'))
-    writeFileSync(join(programs, 'nodejs-24.16', 'installed'), '')
+    mkdirSync(join(programs, 'nodejs-26.0'))
+    writeFileSync(join(programs, 'nodejs-26.0', 'installed'), '')
   }
-  const disguise = `Object.defineProperty(process.versions, 'node', { value: '${version}' });
-    if (${latin1}) TextDecoder = class extends TextDecoder {
-      decode(bytes) { return this.encoding === 'windows-1252' ? String.fromCharCode(...bytes) : super.decode(bytes) }
-    }`
+  const disguise = `Object.defineProperty(process.versions, 'node', { value: '${version}' })`
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     ['--import', `data:text/javascript,${encodeURIComponent(disguise)}`, ...args],
@@ -33,27 +30,34 @@ const choose = (machine: Machine) => runAs(machine, ['--input-type=module', '--e
 
 it.each([
   [{ version: '22.18.0' }, 'ours'],
-  [{ version: '24.2.0' }, 'ours'],
-  [{ version: '24.15.9' }, 'ours'],
-  [{ version: '24.16.0' }, 'its own'],
-  [{ version: '25.2.0', latin1: true }, 'ours'],
+  [{ version: '24.16.0' }, 'ours'],
+  [{ version: '25.9.0' }, 'ours'],
   [{ version: '26.0.0' }, 'its own'],
+  [{ version: '27.1.0' }, 'its own'],
 ])('on a machine with Node %j, chooses %s', (machine, chosen) => {
   expect(choose(machine)).toEqual({ status: 0, said: `chose ${chosen}\n` })
 })
 
-it('falls back to Node 22.18 or newer if the download fails, and warns if imports would lose characters', () => {
-  expect(choose({ version: '22.18.0', offline: true }).said).toMatch(/Node 22\.18\.0\nchose its own/)
-  expect(choose({ version: '24.2.0', latin1: true, offline: true }).said).toMatch(/Windows-1252.*\nchose its own/)
-  expect(choose({ version: '22.17.1', offline: true })).toEqual({
+it('says which Node to install if the download fails', () => {
+  expect(choose({ version: '24.16.0', offline: true })).toEqual({
     status: 1,
-    said: expect.stringContaining('install Node 24.16 or newer (this machine has 22.17.1)'),
+    said: expect.stringContaining('install Node 26.0 or newer (this machine has 24.16.0)'),
   })
 })
 
-it('refuses to build the container on a base image with an early Node 24', () => {
-  expect(runAs({ version: '24.2.0' }, ['lib/cli/container/install.ts', fakePrograms({})])).toEqual({
+it('starts over on our Node if an older supervisor has started the site on its own', () => {
+  const start = `import { switchToSupportedNode } from './lib/cli/serve/renew-programs.ts'
+    process.execve = (node) => console.log(node)
+    await switchToSupportedNode()`
+  const said = (version: string) => runAs({ version }, ['--input-type=module', '--eval', start]).said
+
+  expect(said('24.16.0')).toMatch(/nodejs-26\.0\/bin\/node\n$/)
+  expect(said('26.0.0')).toBe('')
+})
+
+it('refuses to build the container on a base image with an older Node', () => {
+  expect(runAs({ version: '24.16.0' }, ['lib/cli/container/install.ts', fakePrograms({})])).toEqual({
     status: 1,
-    said: expect.stringContaining('The base image has Node 24.2.0'),
+    said: expect.stringContaining('The base image has Node 24.16.0'),
   })
 })

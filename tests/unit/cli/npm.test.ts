@@ -28,7 +28,7 @@ it('installs with our own Node wherever that may be for another processor', () =
   pretendSystem({ platform: 'darwin', arch: 'arm64' })
   expect(canInstallWithThisNode()).toBe(true)
 
-  mkdirSync(join(programs, 'nodejs-24.16'))
-  writeFileSync(join(programs, 'nodejs-24.16', 'installed'), '')
+  mkdirSync(join(programs, 'nodejs-26.0'))
+  writeFileSync(join(programs, 'nodejs-26.0', 'installed'), '')
   expect(canInstallWithThisNode()).toBe(false)
 })

@@ -36,10 +36,10 @@ it('has a job for each half of the slow tier', () => {
   expect(read('test').jobs.slow.strategy).toEqual({ 'fail-fast': false, matrix: { half: Object.keys(halves) } })
 })
 
-it('runs npm test on macOS and on Node 26, and audits pull requests', () => {
+it('runs npm test on macOS and from an older Node, and audits pull requests', () => {
   const { strategy, steps } = read('test').jobs.laptops
 
-  expect(strategy.matrix.include).toMatchObject([{ os: 'macos-26' }, { node: 26 }])
+  expect(strategy.matrix.include).toMatchObject([{ os: 'macos-26', node: 26 }, { node: 20 }])
   expect(steps).toContainEqual({ run: 'npm test' })
   expect(read('audit').on).toHaveProperty('pull_request')
 })

@@ -13,7 +13,7 @@ case "$*" in
   *--dry-run*)
     [ "$FAILS" = search ] && echo 'Could not resolve host' >&2 && exit 1
     echo '{"actions":{"LINK":[{"name":"icu","version":"78.3"},{"name":"nodejs","version":"'$NEWEST'"}]}}' ;;
-  *'nodejs>=24.16,<25')
+  *'nodejs>=26.0,<27')
     mkdir -p "$5/bin"
     [ "$FAILS" = download ] && echo 'Download error' >&2 && exit 1
     printf '#!/bin/sh\\necho v%s\\n' $NEWEST > "$5/bin/node" && chmod +x "$5/bin/node"
@@ -33,7 +33,7 @@ beforeEach(async () => {
 
   vi.stubEnv('PATH', folder + delimiter + process.env.PATH)
   vi.stubEnv('QUORUM_PROGRAMS', join(folder, 'programs'))
-  vi.stubEnv('NEWEST', '24.16.0')
+  vi.stubEnv('NEWEST', '26.0.0')
   vi.spyOn(process.stdout, 'write').mockReturnValue(true)
 
   await installInto(installFolderOf('nodejs'), 'nodejs')
@@ -48,22 +48,22 @@ afterEach(() => {
 it('renews what it installed, and every path that was in use leads to the newest version', async () => {
   const paths = []
 
-  for (const newest of ['24.17.1', '24.100.0']) {
+  for (const newest of ['26.17.1', '26.100.0']) {
     paths.push(realpathSync(findProgram('nodejs') ?? ''))
     vi.stubEnv('NEWEST', newest)
 
     expect(await renewPrograms()).toEqual(['nodejs'])
   }
 
-  expect([findProgram('nodejs'), ...paths].map(versionAt)).toEqual(['v24.100.0', 'v24.100.0', 'v24.100.0'])
+  expect([findProgram('nodejs'), ...paths].map(versionAt)).toEqual(['v26.100.0', 'v26.100.0', 'v26.100.0'])
   expect(findProgram('postgresql')).toBeNull()
 })
 
-it.each(['24.16.0', '24.9.0'])('changes nothing if the newest version is %s', async (newest) => {
+it.each(['26.0.0', '25.9.0'])('changes nothing if the newest version is %s', async (newest) => {
   vi.stubEnv('NEWEST', newest)
 
   expect(await renewPrograms()).toEqual([])
-  expect(installed()).toEqual(['nodejs-24.16'])
+  expect(installed()).toEqual(['nodejs-26.0'])
 })
 
 it.each([
@@ -72,11 +72,11 @@ it.each([
   ['program', 'does not run here'],
 ])('keeps the old version if the %s fails, and says why', async (step, cause) => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined)
-  vi.stubEnv('NEWEST', '24.17.0')
+  vi.stubEnv('NEWEST', '26.17.0')
   vi.stubEnv('FAILS', step)
 
   expect(await renewPrograms()).toEqual([])
-  expect(versionAt(findProgram('nodejs'))).toBe('v24.16.0')
-  expect(installed()).toEqual(['nodejs-24.16'])
-  expect(warn.mock.calls.join()).toMatch(new RegExp(`${cause}.*keeps version 24.16.0`, 's'))
+  expect(versionAt(findProgram('nodejs'))).toBe('v26.0.0')
+  expect(installed()).toEqual(['nodejs-26.0'])
+  expect(warn.mock.calls.join()).toMatch(new RegExp(`${cause}.*keeps version 26.0.0`, 's'))
 })
