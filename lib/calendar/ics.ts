@@ -32,8 +32,7 @@ export type CalendarPerson = { name: string; email: string }
  * guest's calendar, because the event or the guest's RSVP was canceled.
  */
 export type CalendarMessage =
-  | { method: 'PUBLISH' }
-  | { method: 'REQUEST' | 'CANCEL'; attendee: CalendarPerson; replies?: boolean }
+  { method: 'PUBLISH' } | { method: 'REQUEST' | 'CANCEL'; attendee: CalendarPerson; replies?: boolean }
 
 /** The event's STATUS. Null for a CANCEL that removes only one attendee, which must omit it (RFC 5546, 3.2.5). */
 function iCalendarStatusOf({ method }: CalendarMessage, { cancelled }: CalendarEvent): ICalEventStatus | null {

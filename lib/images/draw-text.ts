@@ -71,7 +71,7 @@ export async function drawText(text: string, { size, bold, color, width, lines }
   // A direction mark at the start decides the order of the words.
   const mark = directionOf(text) === 'rtl' ? '\u200F' : ''
   const maxHeight = Math.min(lines * size * 1.3, 250)
-  for (let [shown, scale] = [text, 1]; ; ) {
+  for (let [shown, scale] = [text, 1]; ;) {
     const picture = await render(
       mark + shown,
       `foreground="${color}"`,

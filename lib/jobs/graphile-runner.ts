@@ -74,7 +74,7 @@ export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, t
   ended.then(markBroken)
   // graphile-worker's timer would wait until the clock has caught up. A new run starts from the present.
   const stopWatching = watchForClockSetBack(markBroken)
-  broken.then(stopWatching)
+  void broken.then(stopWatching)
   // Wait for the liveness locks, so that other processes see this worker as alive before the start completes.
   await locks.held()
   return {

@@ -57,9 +57,9 @@ export async function runChaos(
   const faults = faultsOf(seed, seconds)
   const harm = [faults.heavy, faults.light].map((some) => runGremlins(site, clients, some, isOver, damage))
   const turnsAt = Date.now() + seconds * 500
-  const acts = clients.map((client, at) =>
+  const acts = clients.map(async (client, at) =>
     client.act(
-      stepsOf(seed, at, seconds, client.person.role === 'moderator', client.boardId === split),
+      await stepsOf(seed, at, seconds, client.person.role === 'moderator', client.boardId === split),
       isOver,
       turnsAt,
     ),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Chance } from '#tests/faults/chance'
 import { aTry, ofTheSite } from '#tests/unit/board/histories'
 import type { Try } from '#tests/unit/board/tries'
@@ -68,11 +68,17 @@ const HEAVY = ['kill', 'kill', 'database-fast', 'database-immediate'] as const
 const LIGHT = ['cut', 'cut-some', 'cut-some', 'cut-some', 'stall', 'deaf', 'deaf', 'deaf'] as const
 
 /** The steps of a client, determined by the seed. Few use commands that need more privileges, and fewer are malformed. */
-export function stepsOf(seed: number, client: number, seconds: number, moderates: boolean, split = false): Step[] {
+export async function stepsOf(
+  seed: number,
+  client: number,
+  seconds: number,
+  moderates: boolean,
+  split = false,
+): Promise<Step[]> {
   const own = seed * 1_000 + client
   const chance = new Chance(own)
   const count = Math.ceil((seconds * 1_000) / MEAN_PAUSE_MS) * 2
-  return fc.sample(aTry, { seed: own, numRuns: count }).map((tried, at) => ({
+  return (await fc.sample(aTry, { seed: own, numRuns: count })).map((tried, at) => ({
     pauseMs: chance.between(0, 2 * MEAN_PAUSE_MS),
     attempt: { ...tried, ...typeOf(tried, chance, moderates, split ? AT_TABLES : EVERYBODY, OPENING[at]) },
     delivery: chance.of(DELIVERIES),

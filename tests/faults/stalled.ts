@@ -62,7 +62,7 @@ export async function stalledReaders(site: Site): Promise<string[]> {
     follower.deafen(LONGEST_FLOOD_MS)
     for (let number = 0; number < STALLED; number++) stalled.push(openStalled(port, boardId))
     const meanwhile: number[] = []
-    for (let flowed = 0; flowed < most; ) {
+    for (let flowed = 0; flowed < most;) {
       const { ms, bytes } = await round()
       meanwhile.push(ms)
       flowed += bytes

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { type APIRequestContext, request } from '@playwright/test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { strFromU8, unzipSync } from 'fflate'
 import { DomUtils, parseDocument } from 'htmlparser2'
 import ICAL from 'ical.js'
@@ -21,9 +21,11 @@ const seed = Number(process.env.PROPERTY_SEED ?? 1)
 const limits = { title: 120, place: 200, name: 60, topic: 140, question: 140, answer: 500, resource: 200, tag: 40 }
 type Texts = Record<keyof typeof limits, string>
 
-function textsOf(kind: TextKind): Texts {
+async function textsOf(kind: TextKind): Promise<Texts> {
   const fields = Object.entries(limits).map(([field, max]) => [field, typedText(max, kind)])
-  return fc.sample(fc.record(Object.fromEntries(fields)), { seed, numRuns: 1, unbiased: true })[0] as Texts
+  return (
+    await fc.sample(fc.record(Object.fromEntries(fields)), { seed, numRuns: 1, plugins: [fc.unbiased()] })
+  )[0] as Texts
 }
 
 type Site = { server: OwnSite; organizer: APIRequestContext; visitor: APIRequestContext }
@@ -195,7 +197,7 @@ async function readAll({ visitor, organizer }: Site, { texts, mark, event }: Jou
 
 /** Runs a journey. `rename` gives its event another slug before the first RSVP. */
 async function travel(kind: TextKind, rename = async (event: Named) => event): Promise<Journey> {
-  const texts = textsOf(kind)
+  const texts = await textsOf(kind)
   // Far enough apart that search doesn't take one for a typo of another.
   const mark = `zq${String.fromCharCode(97 + marks++).repeat(6)}x`
   const journey = { texts, mark, event: await rename(await publishEvent(first, texts, mark)) }
@@ -236,7 +238,7 @@ test('gives the events of a series its title, whatever that is', async () => {
   const from = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10)
   const repeats = { repeat: 'weekly', weekday: 'TH', from, ahead: 1, publishes: true }
   const usual = { ...repeats, startTime: '18:00', endTime: '19:00', timeZone: 'UTC', mode: 'in-person' }
-  for (const { title, place } of textKinds.map(textsOf)) {
+  for (const { title, place } of await Promise.all(textKinds.map(textsOf))) {
     const { id } = await call<Named>(first.organizer, '/api/series', { ...usual, title, place })
     const { dates } = await call<{ dates: { event: Named | null }[] }>(first.organizer, `/api/series/${id}`)
     const { slug } = await call<Named>(first.organizer, `/api/organize/events/${dates[0]?.event?.id}`)

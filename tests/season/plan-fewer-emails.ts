@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { POST as switchRoute } from '#app/api/reminders/[token]/route'
 import { setOwnWantsReminders } from '#domains/people/account/reminder-choice'
 import { post } from '#tests/season/browser'

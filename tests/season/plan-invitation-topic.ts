@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { POST as seatRoute } from '#app/api/invitations/[token]/route'
 import { POST as topicRoute } from '#app/api/invitations/[token]/topic/route'
 import { announceEvent } from '#domains/events/invitations/commands'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { inOrder, type Plan } from '#tests/season/plan'
 import { atLatest } from '#tests/season/step'
 import * as board from '#tests/season/steps-board'

@@ -1,5 +1,5 @@
 import { deepStrictEqual, doesNotMatch, fail, match } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { publishNotes, saveNotes } from '#domains/notes/editing/commands'
 import { removeUnpublishableFromNotes } from '#domains/notes/editing/commands-remove-unpublishable'
 import { db } from '#lib/db/client'

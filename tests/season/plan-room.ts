@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { join, listen, look, type Order, send } from '#tests/season/boards'
 import { meetingOf } from '#tests/season/meetings'
 import { inOrder, type Plan } from '#tests/season/plan'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { POST as codeRoute } from '#app/api/events/[slug]/rsvps/code/route'
 import { POST as formRoute } from '#app/api/events/[slug]/rsvps/route'
 import { POST as linkRoute } from '#app/api/rsvps/[token]/route'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { endSeries } from '#domains/events/series/commands-end'
 import { inOrder, type Plan } from '#tests/season/plan'
 import { step } from '#tests/season/step'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { publishNotes, saveNotes, shareNotes, stopSharingNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { emailNewLink, emailNotes } from '#domains/notes/editing/commands-emails'
 import { requestNotesAsMember } from '#domains/notes/emails/email-requests'

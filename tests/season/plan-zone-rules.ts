@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { inOrder, type Plan } from '#tests/season/plan'
 import { becomeRegular, rsvpToNext } from '#tests/season/steps-empty-seat'
 import { moveServer } from '#tests/season/steps-restore'

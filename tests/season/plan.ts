@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { atLatest, atUpcoming, type Step, weighted } from '#tests/season/step'
 import * as accounts from '#tests/season/steps-accounts'
 import * as board from '#tests/season/steps-board'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createEvent } from '#domains/events/edit/commands'
 import { eventBody } from '#domains/events/schema'
 import { createSeries } from '#domains/events/series/commands'
@@ -40,7 +40,7 @@ export type Report = {
 
 /** Plays the season of a seed. Every fourth has a twin, which takes as long again. */
 export async function playSeason(seed: number): Promise<Report> {
-  const season = draw(plans, seed)
+  const season = await draw(plans, seed)
   const playPlan = seed % 4 === 0 ? playWithTwin : play
   const whole = await playPlan(season)
 
@@ -53,12 +53,12 @@ export async function playSeason(seed: number): Promise<Report> {
 }
 
 /** Plays a plan whose steps depend on each other, so a failure is not shortened. */
-export function playFixedSeason(fixed: fc.Arbitrary<Plan>): Promise<Outcome> {
-  return play(draw(fixed, 1))
+export async function playFixedSeason(fixed: fc.Arbitrary<Plan>): Promise<Outcome> {
+  return play(await draw(fixed, 1))
 }
 
-function draw(from: fc.Arbitrary<Plan>, seed: number): Plan {
-  const [season] = fc.sample(from, { seed, numRuns: 1, unbiased: true })
+async function draw(from: fc.Arbitrary<Plan>, seed: number): Promise<Plan> {
+  const [season] = await fc.sample<Plan>(from, { seed, numRuns: 1, plugins: [fc.unbiased()] })
   if (!season) throw new Error('No season was drawn.')
   return season
 }

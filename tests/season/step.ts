@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Result } from '#lib/result'
 import { check } from '#tests/season/check'
 import { setClock } from '#tests/season/clock'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { POST as invitationRoute } from '#app/api/invitations/[token]/route'
 import { deleteOwnAccount } from '#domains/privacy/commands'
 import type { Result } from '#lib/result'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { guestTopics } from '#domains/board/commands-carry-over'
 import type { BoardPage } from '#domains/board/queries'
 import { getEvent, getMyRsvpLink } from '#domains/events/pages/queries'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { POST as answerRoute } from '#app/api/still-meeting/[token]/route'
 import { resumeSeries, takeSeriesBreak } from '#domains/events/breaks/commands'
 import { stillMeetingToken } from '#domains/events/breaks/still-meeting-link'

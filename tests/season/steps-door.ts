@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { addWalkIn, checkIn } from '#domains/events/check-in/commands'
 import { newId } from '#lib/ids'
 import { meetingOf, recordCheckIn } from '#tests/season/meetings'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { guestTopics } from '#domains/board/commands-carry-over'
 import { getRsvpLinkPageData } from '#domains/events/pages/queries'
 import { acceptFutureEventsOption, getFutureEventsOptions } from '#domains/events/regulars/future-events'

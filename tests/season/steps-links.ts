@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { POST as invitationRoute } from '#app/api/invitations/[token]/route'
 import { POST as joinRoute } from '#app/api/join/[token]/route'
 import { join } from '#tests/season/boards'

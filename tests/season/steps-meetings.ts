@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createEvent } from '#domains/events/edit/commands'
 import { toEditableEvent } from '#domains/events/edit/view'
 import { assignRole } from '#domains/events/roles/commands-assign'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { saveOrSendMessage, stopWaitingMessage, takeMessageOffRsvpPage } from '#domains/events/messages/commands'
 import { getRsvpPageMessages } from '#domains/events/messages/queries'
 import { messageBody } from '#domains/events/messages/schema'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { importFile } from '#domains/import/run/commands'
 import { saveNotes, startNotes } from '#domains/notes/editing/commands'
 import { confirmNotesRequest, requestNotesAsMember, requestNotesByEmail } from '#domains/notes/emails/email-requests'

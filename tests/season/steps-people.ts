@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { addPerson } from '#domains/import/people/commands-add-person'
 import { importFile } from '#domains/import/run/commands'
 import { setRole } from '#domains/people/commands'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { POST as futureEventsRoute } from '#app/api/future-events/[token]/route'
 import { POST as undoRoute } from '#app/api/undo-series/[token]/route'
 import { listOccurrences } from '#domains/events/recurrence/store'

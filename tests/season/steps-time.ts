@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { workers } from '#domains/wire'
 import { db } from '#lib/db/client'
 import { ok } from '#lib/result'

@@ -78,13 +78,7 @@ export const visitorName = 'A visitor'
 
 /** A user by name, or by what they are at an event. Without an appointed moderator, `moderator` is the organizer. */
 export type Who =
-  | Name
-  | (typeof guestNames)[number]
-  | 'organizer'
-  | 'moderator'
-  | 'acting moderator'
-  | 'note-taker'
-  | 'stranger'
+  Name | (typeof guestNames)[number] | 'organizer' | 'moderator' | 'acting moderator' | 'note-taker' | 'stranger'
 
 /** Undefined if no one fits. */
 export function findUser(world: World, event: StoredEvent, who: Who): User | undefined {

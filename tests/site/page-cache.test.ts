@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { pageTtlMs } from '#lib/http/cache/page-cache'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
@@ -189,7 +189,7 @@ test('after any change, and as time passes, each server’s kept page equals a f
     }
   }
   try {
-    const sample = fc.sample(steps, { seed: Number(process.env.PROPERTY_SEED ?? 1), numRuns: 50 })
+    const sample = await fc.sample(steps, { seed: Number(process.env.PROPERTY_SEED ?? 1), numRuns: 50 })
     for (const [change, pick, dark, other] of sample) {
       const init = { headers: { cookie: dark ? `quorum-${site.instance}-theme=dark` : '' } }
       await compareAfter(`${change} ${pick}`, async () => changes[change]?.(pick), other ? second.url : siteUrl, init)

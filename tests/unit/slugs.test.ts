@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { librarySlugOf, slugFrom, storedSlug, uniqueSlugMaker } from '#lib/text/slugs'
 
@@ -27,8 +27,8 @@ it('works the same for library entries', () => {
   expect(librarySlugOf('🎉')).toBe('entry')
 })
 
-it('makes only letters, digits and single hyphens, which the check accepts', () => {
-  fc.assert(
+it('makes only letters, digits and single hyphens, which the check accepts', async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.string(), fc.string({ unit: 'binary', maxLength: 300, size: 'max' })), (title) => {
       const slug = librarySlugOf(title)
       expect(slug).toMatch(/^[a-z\d]+(?:-[a-z\d]+)*$/)

@@ -17,9 +17,7 @@ export type PendingCommand = {
 
 /** The result of one send attempt. `again` means retry with the same id, after `afterMs` or the default backoff. */
 export type SendResult =
-  | { kind: 'saved'; version: number }
-  | { kind: 'refused'; refusal: Refusal }
-  | { kind: 'again'; afterMs: number | null }
+  { kind: 'saved'; version: number } | { kind: 'refused'; refusal: Refusal } | { kind: 'again'; afterMs: number | null }
 
 /** With `isKept`, the command's text is among the refused texts, so its form needn't keep it. */
 export type Outcome = { ok: true } | { ok: false; refusal: Refusal; isKept?: true }

@@ -17,14 +17,7 @@ export type ShortcutGroup = keyof ReturnType<typeof shortcutGroups>
 export type CardAction = 'vote' | 'unvote' | 'move'
 export type DialogAction = 'people' | 'invite' | 'log' | 'alerts' | 'shortcuts' | 'settings' | 'close'
 export type ShortcutAction =
-  | BoardAction
-  | CardAction
-  | DialogAction
-  | 'next-card'
-  | 'last-card'
-  | 'propose'
-  | 'line'
-  | 'undo'
+  BoardAction | CardAction | DialogAction | 'next-card' | 'last-card' | 'propose' | 'line' | 'undo'
 
 /** A keyboard shortcut. One without `action` is only listed in the help dialog, and `handle-shortcut.ts` knows its key. */
 export type Shortcut = {

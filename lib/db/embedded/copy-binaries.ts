@@ -38,7 +38,7 @@ export async function copyPostgresBinaries(binaries: Binaries, to: string): Prom
  */
 async function rewriteInstallPath(program: string, from: string, to: string): Promise<void> {
   const bytes = await readFile(program)
-  for (let start = bytes.indexOf(from); start >= 0; ) {
+  for (let start = bytes.indexOf(from); start >= 0;) {
     const end = bytes.indexOf(0, start)
     const text = bytes.toString('utf8', start, end).split(from).join(to)
     const length = bytes.fill(0, start, end).write(text, start)

@@ -146,13 +146,7 @@ export type PlannedTag = Planned<'tag'> & {
 export type PlannedTopic = Planned<'topic'> & { details: string; votes: number; list: string }
 
 export type Item =
-  | PlannedText
-  | PlannedEvent
-  | PlannedSeries
-  | PlannedResource
-  | PlannedEntry
-  | PlannedTag
-  | PlannedTopic
+  PlannedText | PlannedEvent | PlannedSeries | PlannedResource | PlannedEntry | PlannedTag | PlannedTopic
 
 export type ItemKind = Item['kind']
 

@@ -8,15 +8,7 @@ import { maxMailsPerHour } from './rules-hourly-limit.ts'
 
 /** The hourly limits per email address. Each is counted separately. */
 export type MailLimit =
-  | 'request'
-  | 'sign-in'
-  | 'sign-in-known'
-  | 'address'
-  | 'report'
-  | 'offer'
-  | 'event-role'
-  | 'series'
-  | 'test'
+  'request' | 'sign-in' | 'sign-in-known' | 'address' | 'report' | 'offer' | 'event-role' | 'series' | 'test'
 
 /**
  * Queues an email in the transaction of the change that it reports, so that both are committed or neither. It is

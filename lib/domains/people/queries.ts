@@ -58,8 +58,7 @@ export async function getPersonDetails(actor: Actor, id: string): Promise<Result
 }
 
 type AccountAndSubscription =
-  | { accountId: string; subscriber: Subscriber | null }
-  | { accountId: null; subscriber: Subscriber }
+  { accountId: string; subscriber: Subscriber | null } | { accountId: null; subscriber: Subscriber }
 
 /** Finds someone by the id of their account or of their subscription, for organizers. */
 export async function getAccountAndSubscription(actor: Actor, id: string): Promise<Result<AccountAndSubscription>> {

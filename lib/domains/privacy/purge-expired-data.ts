@@ -22,7 +22,7 @@ export async function purgeExpiredData(): Promise<void> {
 }
 
 async function deleteAllExpiredRows(rule: RetentionRule): Promise<void> {
-  for (let gone = batchSize; gone === batchSize; )
+  for (let gone = batchSize; gone === batchSize;)
     gone = await transaction((tx) => deleteExpiredRowBatch(tx, rule, batchSize))
 }
 

@@ -123,7 +123,7 @@ function staticFileHandlerOf({ builds }: ServerOptions): Handler | undefined {
  */
 async function waitForIdleEventLoop(): Promise<void> {
   const end = Date.now() + loadTimeoutMs
-  for (let idleSamples = 0; idleSamples < 5 && Date.now() < end; ) {
+  for (let idleSamples = 0; idleSamples < 5 && Date.now() < end;) {
     const before = performance.eventLoopUtilization()
     await wait(20)
     idleSamples = performance.eventLoopUtilization(before).utilization < 0.5 ? idleSamples + 1 : 0

@@ -51,7 +51,6 @@ export class Tally<Someone extends { name: string }> {
 
   /** Every number that the page shows must be right, and it must show those of these kinds. */
   async expectOnPage(reader: Someone, device: Page, ...kinds: Kind[]): Promise<void> {
-    // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
     const mistakes = async () => this.#mistakesIn(await device.locator('body').innerText(), reader, kinds)
     // Someone who has left counts as here for 20 more seconds.
     await expect.poll(mistakes, { message: `${reader.name} reads ${device.url()}`, timeout: 60_000 }).toEqual([])

@@ -190,7 +190,7 @@ test('no string of the corpus is more than text where scripts render it, nor in 
     // A board with the whole corpus takes a while on a busy machine.
     await expect(page.locator(ready).first()).toBeAttached({ timeout: 30_000 })
     let shown = ''
-    for (let next: string | undefined = path; next; ) {
+    for (let next: string | undefined = path; next;) {
       if (next !== path) await visit(page, next, complaints)
       shown += flat((await page.evaluate(() => document.body.textContent)) ?? '')
       next = await page

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { importFile } from '#domains/import/run/commands'
 import { tagsBody } from '#domains/people/manage/schema'
@@ -15,7 +15,7 @@ const distinct = ['Peer to peer', 'cafe', 'café']
 
 it('has the same key in TypeScript and in SQL', async () => {
   const unit = fc.constantFrom(...'aZ9  //--_.+#\\–\t\u00a0\u3000éÉ\u0301ßẞIİıΣσςΟЖǅ\u212aＡ設ع𐐀🍵')
-  const random = fc.sample(fc.string({ unit, maxLength: 120, size: 'max' }), { numRuns: 2000 })
+  const random = await fc.sample(fc.string({ unit, maxLength: 120, size: 'max' }), { numRuns: 2000 })
   const names = [...spellings, '', ' - ', 'ΟΔΟΣ', 'İstanbul', '🍵'.repeat(81), ...random]
 
   const rows = await db().$queryRaw<{ name: string; key: string }[]>`

@@ -24,6 +24,7 @@ const playwrightsOwn = [
   'PreconnectToSearch',
   'msForceBrowserSignIn',
   'msEdgeUpdateLaunchServicesPreferredVersion',
+  'SuppressFullscreenFromUnfocusedView',
 ]
 
 /** Hidden pages of the address bar. Loading them costs twice as much as a window without them. */

@@ -16,14 +16,7 @@ export type Scene = {
 
 /** The state of the board: a phase, or the topic `theirs` is being discussed (`topic`), paused, or out of time (`up`), or was when the board closed. */
 export type Stage =
-  | 'closed'
-  | 'collecting'
-  | 'voting'
-  | 'discussing'
-  | 'topic'
-  | 'paused'
-  | 'up'
-  | 'closed during topic'
+  'closed' | 'collecting' | 'voting' | 'discussing' | 'topic' | 'paused' | 'up' | 'closed during topic'
 
 type Row = { cells: Cells; on?: Stage; send?: (scene: Scene) => Record<string, unknown> }
 

@@ -1,5 +1,5 @@
 import process from 'node:process'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { chai } from 'vitest'
 
 // Property tests run the same cases each time. PROPERTY_SEED=7 npm run check -- FILE runs others.

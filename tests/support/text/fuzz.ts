@@ -1,5 +1,5 @@
 import process from 'node:process'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 
 const oddCharacters = [
@@ -71,7 +71,7 @@ export async function fuzz<T>(
   check: (input: T) => void | Promise<void>,
 ): Promise<void> {
   await fc.assert(
-    fc.asyncProperty(inputs, (input) => promptly(() => check(input))),
+    fc.property(inputs, (input) => promptly(() => check(input))),
     { numRuns, endOnFailure: true },
   )
 }

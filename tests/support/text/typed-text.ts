@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 // Titles, names and places as people write them. None has `[[name]]`, which notes show as a link.
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type History, type Played, play } from '#tests/unit/board/histories'
 
 /**
@@ -8,15 +8,15 @@ import { type History, type Played, play } from '#tests/unit/board/histories'
 export function playOnce(
   histories: fc.Arbitrary<History>,
   numRuns: number,
-): (holds: (played: Played, history: History) => void) => void {
+): (holds: (played: Played, history: History) => void) => Promise<void> {
   const { seed = 1 } = fc.readConfigureGlobal()
   let runs: [Played, History][] | undefined
-  return (holds) => {
-    runs ??= fc.sample(histories, { seed, numRuns }).map((history) => [play(history), history])
+  return async (holds) => {
+    runs ??= (await fc.sample(histories, { seed, numRuns })).map((history) => [play(history), history])
     try {
       for (const run of runs) holds(...run)
     } catch (error) {
-      fc.assert(
+      await fc.assert(
         fc.property(histories, (history) => holds(play(history), history)),
         { seed, numRuns },
       )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { applyEvents, type BoardActor, decide } from '#domains/board/decide/decide'
 import { SYSTEM_COMMANDS, type SystemCommand } from '#domains/board/decide/people'
 import { type BoardEvent, withoutNamesAndTexts } from '#domains/board/model/board-events'

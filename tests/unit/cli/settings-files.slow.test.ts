@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { readEnvironmentText } from '../../../lib/cli/bootstrap/env-file.mjs'
 import { resolveSettings, SettingsError } from '../../../lib/cli/bootstrap/settings.mjs'
@@ -102,14 +102,14 @@ it('has a sample file with every setting, which only lacks the secret', () => {
   expect(settingProblemsOf(all)).toEqual([expect.stringMatching(/^NEXTAUTH_SECRET is missing/)])
 })
 
-it('reads back any quoted value', () => {
+it('reads back any quoted value', async () => {
   const roundTrip = fc.property(fc.string({ unit: 'binary-ascii' }), (value) => {
     expect(readEnvironmentText(`A="${value.replace(/["\\]/g, '\\$&')}"\nB=1`)).toEqual({ A: value, B: '1' })
   })
-  fc.assert(roundTrip)
+  await fc.assert(roundTrip)
 })
 
-it('accepts or refuses any file of 100 KB within a second of CPU time', () => {
+it('accepts or refuses any file of 100 KB within a second of CPU time', async () => {
   const piece = fc.constantFrom(
     ...'aA1 .,-_@<>:/%#;="\'\\\n\r☕',
     'export ',
@@ -131,5 +131,5 @@ it('accepts or refuses any file of 100 KB within a second of CPU time', () => {
     }
     expect(process.threadCpuUsage(before).user).toBeLessThan(1_000_000)
   })
-  fc.assert(bounded, { endOnFailure: true })
+  await fc.assert(bounded, { endOnFailure: true })
 })

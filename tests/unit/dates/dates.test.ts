@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatDay, formatEventTime, formatTime, formatTimeInput, formatTimestamp } from '#lib/time/date-format'
 import { clockChangeError, isValidDateString, localTimeToInstant } from '#lib/time/dates'
@@ -41,11 +41,11 @@ describe('the instant of a local time', () => {
     }
   })
 
-  it('converts back to the local time, unless clocks skip it', () => {
+  it('converts back to the local time, unless clocks skip it', async () => {
     const hours = fc.tuple(fc.integer({ min: 0, max: 23 }), fc.integer({ min: 0, max: 59 }))
     const zones = fc.constantFrom(pacific, 'Europe/Copenhagen', 'Asia/Kathmandu', 'Australia/Lord_Howe', 'Pacific/Apia')
     const days = fc.date({ min: new Date('2020-01-01'), max: new Date('2035-01-01'), noInvalidDate: true })
-    fc.assert(
+    await fc.assert(
       fc.property(days, hours, zones, (day, [hour, minute], timeZone) => {
         const date = day.toISOString().slice(0, 10)
         const time = `${String(hour).padStart(2, '0')}:${String(minute).padStart(2, '0')}`

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { eventTimeOf } from '#domains/import/find-dates-and-times'
 import type { ReaderContext } from '#domains/import/planned-item-types'
@@ -41,9 +41,9 @@ it('skips no hour in a zone that has stopped changing its clocks', () => {
   expect(clockChangeError({ ...night, timeZone: 'America/Los_Angeles' })).toMatch(/^Clocks skip/)
 })
 
-it('agrees with Node in every zone, in years whose rules both know', () => {
+it('agrees with Node in every zone, in years whose rules both know', async () => {
   const days = fc.date({ min: new Date('2010-01-01'), max: new Date('2025-01-01'), noInvalidDate: true })
-  const instants = fc.sample(days, { numRuns: 12, seed: 1 })
+  const instants = await fc.sample(days, { numRuns: 12, seed: 1 })
 
   for (const timeZone of Intl.supportedValuesOf('timeZone')) {
     const { format } = new Intl.DateTimeFormat('sv', { timeZone, dateStyle: 'short', timeStyle: 'short' })

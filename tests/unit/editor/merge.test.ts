@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareTexts, mergeListFields, mergeTexts } from '#domains/site/rules-text-versions'
 
@@ -26,8 +26,8 @@ describe('merging two texts', () => {
   const edited = (plan: string[], who: string) =>
     base.flatMap((line, at) => ({ keep: [line], change: [who + at], add: [line, who + at] })[plan[at] ?? ''] ?? [])
 
-  it('keeps each new line in order, and no line that either has removed', () => {
-    fc.assert(
+  it('keeps each new line in order, and no line that either has removed', async () => {
+    await fc.assert(
       fc.property(edits, edits, (one, other) => {
         const [theirs, mine] = [edited(one, 'T'), edited(other, 'M')]
         const merged = mergeTexts(base.join('\n'), theirs.join('\n'), mine.join('\n')).text.split('\n')

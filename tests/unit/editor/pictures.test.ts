@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
@@ -35,8 +35,8 @@ it('links to a stored picture in emails', () => {
   )
 })
 
-it('reads back any description that it has written', () => {
-  fc.assert(
+it('reads back any description that it has written', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom(...'ab []\\()!*_`<&~') }), (alt) => {
       expect(picturesIn(pictureMarkdown({ url, alt }))).toEqual([{ url, alt }])
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type InvitationFacts, longPostOf, shortPostOf } from '#domains/events/invitations/rules-posts'
 import { offeredLanguages } from '#lib/language'
@@ -72,23 +72,21 @@ const overnight = {
   hasTime: true,
 }
 
-it.each(offeredLanguages)('fits any event with its time and whole link, in %s', (language) => {
-  inLanguage(language, () => {
-    const when = formatEventTime(overnight, 'h12')
-    fc.assert(
-      fc.property(facts, (event) => {
-        const short = shortPostOf({ ...event, when })
-        expect(short.length).toBeLessThanOrEqual(300)
-        expect(short.isWellFormed()).toBe(true)
-        expect(short.split('\n')).toContain(when)
-        expect(short.split('\n').at(-1)).toBe(event.url)
+it.each(offeredLanguages)('fits any event with its time and whole link, in %s', async (language) => {
+  const when = inLanguage(language, () => formatEventTime(overnight, 'h12'))
+  await fc.assert(
+    fc.property(facts, (event) => {
+      const short = inLanguage(language, () => shortPostOf({ ...event, when }))
+      expect(short.length).toBeLessThanOrEqual(300)
+      expect(short.isWellFormed()).toBe(true)
+      expect(short.split('\n')).toContain(when)
+      expect(short.split('\n').at(-1)).toBe(event.url)
 
-        const long = longPostOf({ ...event, when })
-        expect(long.length).toBeLessThanOrEqual(3_000)
-        expect(long.endsWith(event.url)).toBe(true)
-      }),
-    )
-  })
+      const long = inLanguage(language, () => longPostOf({ ...event, when }))
+      expect(long.length).toBeLessThanOrEqual(3_000)
+      expect(long.endsWith(event.url)).toBe(true)
+    }),
+  )
 })
 
 it('leaves only the link if that takes all the room', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { z } from 'zod'
 import {
@@ -79,10 +79,10 @@ it.each([
   expect(after(before, now).some(({ formerTexts }) => formerTexts.length > 0)).toBe(same)
 })
 
-it('files an answer under the question that the guest read, whatever is edited while their form is open', () => {
+it('files an answer under the question that the guest read, whatever is edited while their form is open', async () => {
   const lines = ['Lunch?', 'Stay for lunch?', 'Lunch on Monday?', 'Photos?', 'No photos?', 'Step-free access?']
   const text = fc.shuffledSubarray(lines, { maxLength: 5 })
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.array(text, { maxLength: 5 }), (read, edits) => {
       const now = after(...[read, ...edits].map((each) => each.join('\n')))
       for (const question of read) {

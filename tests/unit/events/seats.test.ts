@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checkEventAcceptsRsvps } from '#domains/events/rules'
 import {
@@ -88,8 +88,8 @@ const limits = ({ pools }: SeatPlan) =>
   Object.values(pools).map(({ capacity, taken }) => Math.max(taken, capacity ?? Number.POSITIVE_INFINITY))
 
 describe('seats', () => {
-  it('never exceed the capacity', () => {
-    fc.assert(
+  it('never exceed the capacity', async () => {
+    await fc.assert(
       fc.property(plans, (plan) => {
         const after = Object.values(settled(plan, computeWaitlistPromotions(plan, now).seated).pools)
         for (const [at, limit] of limits(plan).entries()) expect(after[at]?.taken).toBeLessThanOrEqual(limit)
@@ -97,8 +97,8 @@ describe('seats', () => {
     )
   })
 
-  it('are assigned idempotently', () => {
-    fc.assert(
+  it('are assigned idempotently', async () => {
+    await fc.assert(
       fc.property(plans, (plan) => {
         expect(
           computeWaitlistPromotions(settled(plan, computeWaitlistPromotions(plan, now).seated), now).seated,
@@ -107,8 +107,8 @@ describe('seats', () => {
     )
   })
 
-  it('never stay free while someone waits whom they fit', () => {
-    fc.assert(
+  it('never stay free while someone waits whom they fit', async () => {
+    await fc.assert(
       fc.property(plans, (plan) => {
         const moved = computeWaitlistPromotions(plan, now).seated
         const next = settled(plan, moved)
@@ -119,8 +119,8 @@ describe('seats', () => {
     )
   })
 
-  it('go to the waitlist in order if everyone needs one', () => {
-    fc.assert(
+  it('go to the waitlist in order if everyone needs one', async () => {
+    await fc.assert(
       fc.property(plans, (plan) => {
         const alone = { ...plan, queue: plan.queue.map((waiting) => ({ ...waiting, size: 1, from: null })) }
         const moved = computeWaitlistPromotions(alone, now).seated
@@ -133,8 +133,8 @@ describe('seats', () => {
     )
   })
 
-  it('go to new guests only if they are free and fit no one who waits', () => {
-    fc.assert(
+  it('go to new guests only if they are free and fit no one who waits', async () => {
+    await fc.assert(
       fc.property(plans, fc.integer({ min: 1, max: 4 }), (plan, size) => {
         for (const pool of Object.keys(plan.pools) as Pool[]) {
           const free = freeSeats(plan, pool)
@@ -145,9 +145,9 @@ describe('seats', () => {
     )
   })
 
-  it('stay consistent over random sequences of RSVPs and cancellations', () => {
+  it('stay consistent over random sequences of RSVPs and cancellations', async () => {
     const steps = fc.array(fc.constantFrom('come', 'leave', 'settle'), { maxLength: 60 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), steps, (capacity, acts) => {
         let plan: SeatPlan = { ...open, pools: { all: { capacity, taken: 0 } }, queue: [] }
         const add = (change: number) => {

@@ -1,5 +1,5 @@
 import { parse } from 'csv-parse/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { toSpreadsheetSafeCsv } from '#domains/export/rules-csv'
 
@@ -11,8 +11,8 @@ const tables = fc
   .uniqueArray(cell, { minLength: 2, maxLength: 5 })
   .chain((columns) => fc.tuple(fc.constant(columns), fc.array(fc.tuple(...columns.map(() => cell)))))
 
-it('keeps any cells and headers in their place, and lets none start a formula', () => {
-  fc.assert(
+it('keeps any cells and headers in their place, and lets none start a formula', async () => {
+  await fc.assert(
     fc.property(tables, ([columns, lines]) => {
       const rows = lines.map((line) => Object.fromEntries(columns.map((column, at) => [column, line[at]])))
       // As a spreadsheet that accepts every usual separator.

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { applyEvents, type BoardActor, decide } from '#domains/board/decide/decide'
 import { type LoggedEvent, withoutNamesAndTexts } from '#domains/board/model/board-events'
@@ -117,8 +117,8 @@ describe('the replayed log', () => {
   })
 })
 
-it('accepts every step of random histories', () => {
-  fc.assert(
+it('accepts every step of random histories', async () => {
+  await fc.assert(
     fc.property(aHistory, (history) => {
       const forgotten = new Set<string>()
       for (const { after, events } of play(history).steps) {

@@ -2,16 +2,18 @@ import { expect, it } from 'vitest'
 import { faultsOf, stepsOf } from '#tests/faults/plan'
 import { ofTheSite, TYPES } from '#tests/unit/board/histories'
 
-it('depends only on the seed', () => {
-  expect(stepsOf(7, 3, 10, false)).toEqual(stepsOf(7, 3, 10, false))
-  expect(stepsOf(7, 3, 10, false)).not.toEqual(stepsOf(7, 4, 10, false))
-  expect(stepsOf(8, 3, 10, false)).not.toEqual(stepsOf(7, 3, 10, false))
+it('depends only on the seed', async () => {
+  expect(await stepsOf(7, 3, 10, false)).toEqual(await stepsOf(7, 3, 10, false))
+  expect(await stepsOf(7, 3, 10, false)).not.toEqual(await stepsOf(7, 4, 10, false))
+  expect(await stepsOf(8, 3, 10, false)).not.toEqual(await stepsOf(7, 3, 10, false))
   expect(faultsOf(7, 10)).toEqual(faultsOf(7, 10))
   expect(faultsOf(8, 10)).not.toEqual(faultsOf(7, 10))
 })
 
-it('includes every command, delivery and fault', () => {
-  const steps = Array.from({ length: 40 }, (_, client) => stepsOf(1, client, 60, client < 3)).flat()
+it('includes every command, delivery and fault', async () => {
+  const steps = (
+    await Promise.all(Array.from({ length: 40 }, (_, client) => stepsOf(1, client, 60, client < 3)))
+  ).flat()
   const sent = new Set(steps.map(({ attempt }) => attempt.type))
   expect([...new Set(TYPES)].filter((type) => !ofTheSite.has(type) && !sent.has(type))).toEqual([])
   expect(new Set(steps.map(({ delivery }) => delivery)).size).toBe(5)

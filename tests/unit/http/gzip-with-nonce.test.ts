@@ -1,11 +1,11 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { NonceText } from '#lib/http/cache/gzip-with-nonce'
 
 const [old, fresh] = ['b2xkIG9sZCBvbGQgb2xkIQ==', 'ZnJlc2ggZnJlc2ggZnJlcw==']
 
-it('gives the text with another nonce, plain and as gzip', () => {
+it('gives the text with another nonce, plain and as gzip', async () => {
   // Parts may be empty, longer than gzip's window, or resemble a nonce.
   const word = fc.oneof(fc.string({ unit: 'binary' }), fc.constantFrom(old.slice(0, 20), fresh, '<script nonce="', 'ÿ'))
   const part = fc
@@ -17,7 +17,7 @@ it('gives the text with another nonce, plain and as gzip', () => {
     expect(text.plain(Buffer.from(fresh)).equals(wanted)).toBe(true)
     expect(gunzipSync(text.gzipped(Buffer.from(fresh))).equals(wanted)).toBe(true)
   })
-  fc.assert(property, { seed: Number(process.env.PROPERTY_SEED ?? 1) })
+  await fc.assert(property, { seed: Number(process.env.PROPERTY_SEED ?? 1) })
 })
 
 it('compresses repetitions across nonces', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
@@ -90,7 +90,7 @@ describe('every word and address arrives, and no mark is new,', () => {
     ['a calendar', block, (text: string) => ({ 'a.ics': calendar(text) })],
     ['a file of HTML', htmlBlock, (text: string) => ({ 'a.html': top + text })],
   ])('in %s', { timeout: 30_000 }, async (_name, blocks, filesOf) => {
-    const property = fc.asyncProperty(textOf(blocks), async (text) => {
+    const property = fc.property(textOf(blocks), async (text) => {
       const { all } = await readFiles(filesOf(text), {
         as: [
           { path: 'a.html', kind: 'page' },

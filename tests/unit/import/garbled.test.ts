@@ -42,7 +42,7 @@ it.each([
   ['cp866', 'Встреча'],
   ['cp932', '議事録'],
 ])('reads the names of a ZIP in %s', async (encoding, name) => {
-  const raw = iconv.encode(name, encoding).toString('latin1')
+  const raw = Buffer.from(iconv.encode(name, encoding)).toString('latin1')
   const placeholder = 'Q'.repeat(raw.length)
   const zip = uploadOf({ [`${placeholder}.md`]: 'a', '0.md': 'b' })
     .bytes.toString('latin1')

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { readPeople } from '#domains/import/people/read-people-file'
 import type { ImportOptions } from '#domains/import/schema'
@@ -69,7 +69,7 @@ it('imports everyone, whatever other line without an address stands among them',
     chosen: options,
   })
 
-  const property = fc.asyncProperty(cases, async ({ shape, count, line, position, blankAbove, blankBelow, chosen }) => {
+  const property = fc.property(cases, async ({ shape, count, line, position, blankAbove, blankBelow, chosen }) => {
     const lines = linesOf(shape, Array(count).fill(''))
     const at = position % (lines.length + 1)
     const isAmongPeople = at > (shape.header ? 1 : 0) && at < lines.length
@@ -90,7 +90,7 @@ it('lets one person’s remark change no one else’s result, and imports those 
   )
   const cases = fc.tuple(shapes, fc.array(remark, { minLength: 2, maxLength: 7 }), fc.nat(), remark, options)
 
-  const property = fc.asyncProperty(cases, async ([shape, remarks, position, other, chosen]) => {
+  const property = fc.property(cases, async ([shape, remarks, position, other, chosen]) => {
     // For programs, a column of a table is still judged as a whole.
     fc.pre(chosen.askAboutWords === true || !/^[,\t]/.test(shape.remark))
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readPeople } from '#domains/import/people/read-people-file'
 import type { ImportOptions } from '#domains/import/schema'
@@ -349,7 +349,7 @@ it('loses no address and no word, takes no one who opted out, and gives a progra
   })
   const options = fc.constantFrom<ImportOptions>({}, form, guests, { ...guests, ...form })
 
-  const property = fc.asyncProperty(fc.array(section, { minLength: 1, maxLength: 3 }), options, async (all, chosen) => {
+  const property = fc.property(fc.array(section, { minLength: 1, maxLength: 3 }), options, async (all, chosen) => {
     let count = 0
     const optedOut: string[] = []
     let outerHeading = ''

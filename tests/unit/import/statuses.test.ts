@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import writeExcelFile from 'write-excel-file/node'
 import { readPeople } from '#domains/import/people/read-people-file'
@@ -119,7 +119,7 @@ describe.each([
   it('takes no unknown word in a status column for a yes', async () => {
     const word = fc.stringMatching(/^zq[a-zäøя ]{1,20}$/)
     await fc.assert(
-      fc.asyncProperty(fc.array(word, { minLength: 1, maxLength: 40 }), async (values) => {
+      fc.property(fc.array(word, { minLength: 1, maxLength: 40 }), async (values) => {
         expect(await statuses(listOf('Status', values), options)).not.toContain('in')
       }),
       { numRuns: 30 },

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { isDeadAddress } from '#domains/mail/rules-bounce'
 import { parseInboundWebhookBody } from '#domains/mail/rules-inbound'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Element, Nodes, Root } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { countWords, minutesToRead, tableOfContentsOf } from '#domains/resources/library/view-library-page'
@@ -68,7 +68,7 @@ describe('a long text', () => {
     expect(all.flatMap(({ properties }) => properties.dataWiki ?? [])).toEqual(['Clocks', 'clocks'])
   })
 
-  it('never contains raw HTML', () => {
+  it('never contains raw HTML', async () => {
     const hostile = fc.array(
       fc.constantFrom(
         '<script>alert(1)</script>',
@@ -86,7 +86,7 @@ describe('a long text', () => {
       ),
       { maxLength: 40 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(hostile, (parts) => {
         const text = renderArticle(parts.join(''))
         if (!text.ok) return

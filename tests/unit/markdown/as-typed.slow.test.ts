@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
@@ -104,7 +104,7 @@ it('joins wrapped lines in articles, and links them by slug', () => {
   expect(shown('List<T> in\n[Raft](raft)', renderArticleOrThrow).page).toContain('List&lt;T&gt; in\n<a href="raft">')
 })
 
-it('loses no word on the page, in an HTML email or in a text email', () => {
+it('loses no word on the page, in an HTML email or in a text email', async () => {
   // Each W becomes a word of its own. URLs, names of references and of languages are markup, so they have none.
   const pieces = fc.constantFrom(
     ...['W', ' W ', '\n', '\n\n', ' ', '    ', ...'<>*_~|[]!"\\', '**', '~~', '`W`', '<W>', '</W>', '<W W="W">'],
@@ -126,7 +126,7 @@ it('loses no word on the page, in an HTML email or in a text email', () => {
     ...['\n\n[W]: W\n', '\n\n[a]: /a "W"\n', '\n\n[a]: W\n', '\n[^a]: W ', '\n[^b]: W ', '\n[^W]: W '],
   )
   const wordsIn = (text: string) => new Set(text.match(/w\d+w/g))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pieces, { maxLength: 25, size: 'max' }), (parts) => {
       let count = 0
       const typed = parts.join('').replaceAll('W', () => `w${count++}w`)

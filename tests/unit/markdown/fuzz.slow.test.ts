@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { renderArticle } from '#lib/markdown/article'
 import { excerptOf } from '#lib/markdown/excerpt'
@@ -26,8 +26,8 @@ const texts = runs.map((all) => {
   }
 })
 
-it('renders or refuses any text in bounded time and size', () => {
-  fc.assert(
+it('renders or refuses any text in bounded time and size', async () => {
+  await fc.assert(
     fc.property(texts, fc.constantFrom(renderMarkdown, renderArticle), (text, render) => {
       const before = process.cpuUsage()
       const rendered = render(text)

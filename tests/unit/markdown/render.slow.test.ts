@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Nodes } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { escapeMarkdown } from '#lib/markdown/escape'
@@ -142,7 +142,7 @@ describe('input that takes too long to parse', () => {
     },
   )
 
-  it('never throws, whatever the input', () => {
+  it('never throws, whatever the input', async () => {
     const signs = fc.constantFrom(
       '[',
       ']',
@@ -169,7 +169,7 @@ describe('input that takes too long to parse', () => {
       '\u0000',
       '\ud800',
     )
-    fc.assert(fc.property(fc.array(signs, { maxLength: 400 }), (parts) => void renderMarkdown(parts.join(''))))
+    await fc.assert(fc.property(fc.array(signs, { maxLength: 400 }), (parts) => void renderMarkdown(parts.join(''))))
   })
 })
 
@@ -215,8 +215,8 @@ describe('escaped text inside Markdown', () => {
   const plain = (text: string) => text.replace(/\s+/g, ' ').trim()
   const keepable = (text: string) => !/[\p{Cc}\p{Cs}]/u.test(text.replace(/\s/g, '')) && plain(text) !== ''
 
-  it('renders as typed', () => {
-    fc.assert(
+  it('renders as typed', async () => {
+    await fc.assert(
       fc.property(typed.filter(keepable), (text) => {
         const { tree } = renderMarkdownOrThrow(escapeMarkdown(text))
         expect(plain(wordsOf(tree))).toBe(plain(text))
@@ -226,8 +226,8 @@ describe('escaped text inside Markdown', () => {
     )
   })
 
-  it('renders as typed in a heading, a list and after a line of text', () => {
-    fc.assert(
+  it('renders as typed in a heading, a list and after a line of text', async () => {
+    await fc.assert(
       fc.property(typed.filter(keepable), (text) => {
         const escaped = escapeMarkdown(plain(text))
         for (const [before, expected] of [

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { withActionDone } from '#domains/notes/action-items/rules'
 import { buildNotesDraftMarkdown } from '#domains/notes/text/rules'
@@ -47,11 +47,11 @@ it('changes only the box', () => {
   expect(withActionDone(notes, 'They drift', true)).toBeNull()
 })
 
-it('brings back every action of a board, also under a topic that was not reached, and checks it off', () => {
+it('brings back every action of a board, also under a topic that was not reached, and checks it off', async () => {
   const text = fc
     .string({ minLength: 1, unit: fc.constantFrom(...'ab [x]*_#-1.`<>😀') })
     .filter((one) => /[ab]/.test(one))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text, { minLength: 1, maxLength: 3 }), fc.constantFrom(1, null), (texts, discussedOrder) => {
       const lines = texts.flatMap((one) => [
         { kind: 'action' as const, text: one },

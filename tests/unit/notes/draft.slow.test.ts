@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Element, Nodes } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { renderDraft } from '#domains/notes/editing/commands-draft-from-board'
@@ -312,8 +312,8 @@ describe('the draft of a board with hostile input', () => {
     lines: fc.array(line, { maxLength: 20 }),
   })
 
-  it('always renders', () => {
-    fc.assert(
+  it('always renders', async () => {
+    await fc.assert(
       fc.property(fc.array(topic, { maxLength: 12 }), (topics) => {
         const markdown = buildNotesDraftMarkdown(topics)
         expect(renderMarkdown(markdown).ok).toBe(true)

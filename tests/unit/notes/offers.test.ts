@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import {
   type BoardNotes,
@@ -61,7 +61,7 @@ it('puts an entry below its topic, and a new topic before the takeaways', () => 
   )
 })
 
-it('no longer offers what was added, whatever it says, and keeps every line of the notes', () => {
+it('no longer offers what was added, whatever it says, and keeps every line of the notes', async () => {
   const text = fc.string({
     unit: fc.constantFrom(...'ab1 .-#*_`[]()<>\\%&|!~=:é時', 'https://example.org/'),
     minLength: 1,
@@ -77,7 +77,7 @@ it('no longer offers what was added, whatever it says, and keeps every line of t
     topics: fc.array(topic, { maxLength: 3 }),
     closing: fc.array(takeaway, { maxLength: 2 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(anyBoard, fc.constantFrom('', 'Mine', draft), (other, notes) => {
       const after = withMissingItems(notes, missingBoardItems(notes, other))
       expect(missingBoardItems(after, other)).toEqual([])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { RootContent } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { MAX_TABLES } from '#domains/board/model/state'
@@ -71,7 +71,7 @@ describe('the outline of a board’s draft', () => {
     expect(chapters.flatMap(titlesIn)).toEqual(['Retry storms', 'Secret', 'Paxos', 'Gossip'])
   })
 
-  it('reads the votes, time, table and question of whatever the draft writes', () => {
+  it('reads the votes, time, table and question of whatever the draft writes', async () => {
     const anyTopic = fc.record(
       {
         votes: fc.option(fc.nat(200_000)),
@@ -81,7 +81,7 @@ describe('the outline of a board’s draft', () => {
       },
       { requiredKeys: ['votes', 'spentMs'] },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(anyTopic, (topic) => {
         const draft = buildNotesDraftMarkdown([
           { ...topic, title: 'Raft', questions: ['Why?'], discussedOrder: 1, lines: [] },

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { separateUnpublishable } from '#domains/notes/rules-unpublishable'
 import { buildNotesDraftMarkdown, type DraftLine, type DraftTopic } from '#domains/notes/text/rules'
@@ -35,9 +35,9 @@ const awkward = [
   '=SUM(A1) [x]',
 ]
 
-it('leaves the draft that the board would have written without the item', () => {
+it('leaves the draft that the board would have written without the item', async () => {
   const kind = fc.constantFrom('note', 'takeaway', 'decision', 'action', 'link')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...awkward), kind, fc.boolean(), (text, kind, wasReached) => {
       const line: DraftLine = { kind, text, ...(kind === 'action' && { owner: 'Mia (she)', due: '2027-05-04' }) }
       const draftWith = (lines: DraftLine[], closing: string[]) =>

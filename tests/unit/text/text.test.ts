@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { notesBody } from '#domains/notes/schema'
 import { returnPath, signInCodeBody } from '#domains/people/person/schema'
@@ -158,11 +158,11 @@ describe('longer text', () => {
     },
   )
 
-  it('accepts only what PostgreSQL can store', () => {
+  it('accepts only what PostgreSQL can store', async () => {
     // Not fc.string(), which first lists all characters of Unicode.
     const code = fc.oneof(fc.constantFrom(0, 0xd800, 0xdfff), fc.integer({ min: 0, max: 0x10ffff }))
     const typedText = fc.array(code).map((codes) => String.fromCodePoint(...codes))
-    fc.assert(
+    await fc.assert(
       fc.property(typedText, (typed) => {
         for (const schema of [text, name, line]) {
           const kept = schema.safeParse(typed)

@@ -22,9 +22,7 @@ import { readDependentRecordKinds } from './store-dependent-records.ts'
 type Edit = { action: 'edit'; revision: number | undefined; input: EventEdit }
 
 export type ChangeRequest =
-  | Edit
-  | { action: 'publish' | 'unpublish' | 'restore' }
-  | { action: 'cancel'; reason: string }
+  Edit | { action: 'publish' | 'unpublish' | 'restore' } | { action: 'cancel'; reason: string }
 
 /**
  * Locks an event and its series, and turns a request into changes without saving them. The event's own change comes

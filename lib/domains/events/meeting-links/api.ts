@@ -50,14 +50,7 @@ export function meetingLinkTokenScope(rsvp: { eventId: string; generation: numbe
 
 /** The reason why a guest's personal meeting link does not lead to the meeting right now. */
 export type JoinBarrier =
-  | 'event-canceled'
-  | 'over'
-  | 'canceled'
-  | 'unapproved'
-  | 'waitlisted'
-  | 'in-person'
-  | 'early'
-  | 'no-address'
+  'event-canceled' | 'over' | 'canceled' | 'unapproved' | 'waitlisted' | 'in-person' | 'early' | 'no-address'
 
 type Seat = StateColumns & { mode: string | null; person: { removedAt: Date | null } }
 type Meeting = {

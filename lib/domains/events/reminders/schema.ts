@@ -15,5 +15,4 @@ export const siteReminderSwitch = reminderBody.extend({
 
 /** Turns a reminder on or off for one event, or for all events if there is no `id`. */
 export type ReminderSwitch =
-  | z.output<typeof eventReminderSwitch>
-  | (z.output<typeof siteReminderSwitch> & { id?: never })
+  z.output<typeof eventReminderSwitch> | (z.output<typeof siteReminderSwitch> & { id?: never })

@@ -15,7 +15,7 @@ export function seatOfferDeadlineOf({ startsAt, timeZone }: { startsAt: Date; ti
   // Step in quarter hours to skip the night: in every time zone, it starts and ends on a UTC quarter hour.
   const quarter = hourMs / 4
   let at = now.getTime()
-  for (let left = 4 * hourMs; left > 0; ) {
+  for (let left = 4 * hourMs; left > 0;) {
     const step = quarter - (at % quarter)
     const counted = isNight(at, timeZone) ? 0 : Math.min(step, left)
     at += counted || step

@@ -33,7 +33,7 @@ export async function writeInBatches<From, To>(
     next += batch.length
     return batch
   }
-  for (let batch = await prepareBatch(); batch.length > 0; ) {
+  for (let batch = await prepareBatch(); batch.length > 0;) {
     // Wait for the write and the preparation to settle, so that neither still runs when an error causes a rollback.
     const [written, prepared] = await Promise.allSettled([steps.write(batch), prepareBatch()])
     if (written.status === 'rejected') throw written.reason

@@ -34,9 +34,7 @@ export async function getSubscribePageData(
 
 /** What the page of an unsubscribe link shows. `gone`: the subscription has been deleted. */
 export type UnsubscribeLink =
-  | { state: 'subscribed'; email: string }
-  | { state: 'ended'; email: string; undo: boolean }
-  | { state: 'gone' }
+  { state: 'subscribed'; email: string } | { state: 'ended'; email: string; undo: boolean } | { state: 'gone' }
 
 export async function getUnsubscribePageData(text: string): Promise<UnsubscribeLink | null> {
   const token = readToken(text)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { applyEvents, decide } from '#domains/board/decide/decide'
 import type { Board } from '#domains/board/model/state'
@@ -27,10 +27,10 @@ const bare = (board: Board) => ({
 })
 
 describe('undo', () => {
-  it('restores the board from before any act, and ends a pause', () => {
+  it('restores the board from before any act, and ends a pause', async () => {
     const p0 = { id: 'p0', moderator: true }
     const kinds = new Set<string>()
-    fc.assert(
+    await fc.assert(
       fc.property(aHistory, (history) => {
         for (const { before, after, command, now } of play(history).steps) {
           const done = [...after.acts.values()].at(-1)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { applyEvents } from '#domains/board/decide/decide'
 import { type ActKind, withUndoableLogEntry } from '#domains/board/decide/moderator-log'
@@ -48,9 +48,9 @@ function withOwnUndo(board: Board, events: BoardEvent[]): BoardEvent[] {
 }
 
 describe('hidden votes', () => {
-  it('do not change a byte of what others see', () => {
+  it('do not change a byte of what others see', async () => {
     let differed = 0
-    fc.assert(
+    await fc.assert(
       fc.property(aHistory, fc.integer({ min: 1, max: 3 }), (history, shift) => {
         const hiding = { ...history, settings: { ...history.settings, votesHidden: true } }
         for (const { told, other } of retold(play(hiding).steps, shift)) {
@@ -108,8 +108,8 @@ describe('hidden votes', () => {
     expect(viewBoard(back, 'public').topics[0]).toMatchObject({ id: 'tea', votes: 1 })
   })
 
-  it('do not change the private part of people who did not cast them', () => {
-    fc.assert(
+  it('do not change the private part of people who did not cast them', async () => {
+    await fc.assert(
       fc.property(aHistory, fc.nat({ max: 5 }), (history, who) => {
         for (const { after } of play(history).steps) {
           const mine = after.ballots.get(`p${who}`)
@@ -123,8 +123,8 @@ describe('hidden votes', () => {
     )
   })
 
-  it('are counted as soon as voting has ended', () => {
-    fc.assert(
+  it('are counted as soon as voting has ended', async () => {
+    await fc.assert(
       fc.property(aHistory, (history) => {
         const { board } = play(history)
         const hidden = votesAreHidden(board)
@@ -136,9 +136,9 @@ describe('hidden votes', () => {
 })
 
 describe('an open Roman vote', () => {
-  it('shows everyone how many thumbs there are; if the moderator must end it, they also see the tally', () => {
+  it('shows everyone how many thumbs there are; if the moderator must end it, they also see the tally', async () => {
     let rounds = 0
-    fc.assert(
+    await fc.assert(
       fc.property(aHistory, (history) => {
         for (const { after } of play(history).steps) {
           const round = after.current?.roundId ? after.rounds.get(after.current.roundId) : undefined

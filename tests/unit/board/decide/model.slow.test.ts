@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { decide } from '#domains/board/decide/decide'
 import type { BoardCommand } from '#domains/board/model/schema'
@@ -26,8 +26,8 @@ const histories = playOnce(aHistory, 400)
 const KINDS = ['public', 'participant', 'moderator'] as const
 
 /** Checks a property after every step of every history. */
-function always(holds: (step: Step) => void): void {
-  histories(({ steps }) => {
+async function always(holds: (step: Step) => void): Promise<void> {
+  await histories(({ steps }) => {
     for (const step of steps) holds(step)
   })
 }
@@ -48,10 +48,10 @@ function seenBy({ before, by }: Step) {
 }
 
 describe('random histories', () => {
-  it('reach every command, accepted and refused', () => {
+  it('reach every command, accepted and refused', async () => {
     const accepted = new Set<string>()
     const refused = new Set<string>()
-    for (const history of fc.sample(aHistory, { seed: 1, numRuns: 1_000 })) {
+    for (const history of await fc.sample(aHistory, { seed: 1, numRuns: 1_000 })) {
       for (const { command, events } of play(history).steps) (events ? accepted : refused).add(command.type)
     }
     expect([...accepted].sort()).toEqual([...new Set(TYPES)].sort())
@@ -72,8 +72,8 @@ describe('random histories', () => {
 })
 
 describe('after any history', () => {
-  it('nobody exceeds their votes, and removed participants have none; people who left the community keep theirs without a name', () => {
-    always(({ after }) => {
+  it('nobody exceeds their votes, and removed participants have none; people who left the community keep theirs without a name', async () => {
+    await always(({ after }) => {
       for (const [id, ballot] of after.ballots) {
         expect(votesSpent(after, id)).toBeLessThanOrEqual(after.settings.votesEach)
         expect(ballot.size).toBeGreaterThan(0)
@@ -85,8 +85,8 @@ describe('after any history', () => {
     })
   })
 
-  it('no command affects another topic, timebox or clock than the one it names', () => {
-    always(({ before, command, events }) => {
+  it('no command affects another topic, timebox or clock than the one it names', async () => {
+    await always(({ before, command, events }) => {
       if (!events) return
       const [table = 1] = events.flatMap((event) => ('table' in event && event.table) || [])
       // The topic of `next-topic` is the one to start, which another table may have taken.
@@ -97,8 +97,8 @@ describe('after any history', () => {
     })
   })
 
-  it('merged topics belong to a topic on the board, and have no votes of their own', () => {
-    always(({ after }) => {
+  it('merged topics belong to a topic on the board, and have no votes of their own', async () => {
+    await always(({ after }) => {
       for (const { id, status, mergedInto } of after.topics.values()) {
         if (status !== 'merged') continue
         expect(findTopic(after, mergedInto ?? '')).toBeDefined()
@@ -107,8 +107,8 @@ describe('after any history', () => {
     })
   })
 
-  it('each table discusses at most one topic, and no topic is at two tables', () => {
-    always(({ after }) => {
+  it('each table discusses at most one topic, and no topic is at two tables', async () => {
+    await always(({ after }) => {
       const discussed = [...after.topics.values()].filter((topic) => topic.status === 'discussing')
       const running = runningTopicsOf(after)
       expect(discussed.map((topic) => `${tableNumberOf(topic)} ${topic.id}`).sort()).toEqual(
@@ -120,9 +120,9 @@ describe('after any history', () => {
     })
   })
 
-  it('people sit at tables that exist, and speak and raise their thumb only at their own', () => {
+  it('people sit at tables that exist, and speak and raise their thumb only at their own', async () => {
     let thumbs = 0
-    always(({ after }) => {
+    await always(({ after }) => {
       for (const { table } of after.participants.values())
         if (table !== null) expect(after.tableCount > 1 && table <= after.tableCount).toBe(true)
       for (const table of tableNumbers(after)) {
@@ -138,8 +138,8 @@ describe('after any history', () => {
     expect(thumbs).toBeGreaterThan(100)
   })
 
-  it('what one table does changes nothing at the others', () => {
-    always(({ before, after, command, events }) => {
+  it('what one table does changes nothing at the others', async () => {
+    await always(({ before, after, command, events }) => {
       const [table] = (events ?? []).flatMap((event) => ('table' in event && event.table) || [])
       if (!table || ['sit', 'set-phase', 'auto-close', 'close-for-notes'].includes(command.type)) return
       const others = (board: Board) =>
@@ -154,8 +154,8 @@ describe('after any history', () => {
     })
   })
 
-  it('a person is one participant, and positions are unique and in order', () => {
-    always(({ after }) => {
+  it('a person is one participant, and positions are unique and in order', async () => {
+    await always(({ after }) => {
       const persons = [...after.participants.values()].flatMap(({ personId }) => personId ?? [])
       expect(new Set(persons).size).toBe(persons.length)
       for (const rows of [after.topics, after.lines]) {
@@ -165,8 +165,8 @@ describe('after any history', () => {
     })
   })
 
-  it('no topic or note names a guest who has become part of a member', () => {
-    always(({ after, events }) => {
+  it('no topic or note names a guest who has become part of a member', async () => {
+    await always(({ after, events }) => {
       for (const event of events ?? []) {
         if (event.type !== 'guest-merged') continue
         for (const row of [...after.topics.values(), ...after.lines.values()])
@@ -178,8 +178,8 @@ describe('after any history', () => {
     })
   })
 
-  it('nobody who left speaks, stands in or owns an action, and removing somebody with their texts leaves none, unless the Chatham House Rule applies', () => {
-    always(({ after, command, events }) => {
+  it('nobody who left speaks, stands in or owns an action, and removing somebody with their texts leaves none, unless the Chatham House Rule applies', async () => {
+    await always(({ after, command, events }) => {
       for (const id of [...tableNumbers(after).map((table) => tableStateOf(after, table).speakerId), after.deputy?.id])
         if (id) expect(after.participants.get(id)?.removedAt).toBeNull()
       if (!events || command.type !== 'remove-participant' || !command.words || after.settings.chathamHouse) return
@@ -189,8 +189,8 @@ describe('after any history', () => {
     })
   })
 
-  it('versions have no gaps, a refusal changes nothing, and time never runs backwards', () => {
-    always(({ before, after, events }) => {
+  it('versions have no gaps, a refusal changes nothing, and time never runs backwards', async () => {
+    await always(({ before, after, events }) => {
       expect(after.version).toBe(before.version + (events ? 1 : 0))
       if (!events) expect(after).toBe(before)
       for (const event of events ?? []) {
@@ -200,7 +200,7 @@ describe('after any history', () => {
     })
   })
 
-  it('a closed board changes only in ratings, takeaways, privacy, names, hidden words, topics to carry over, its deputy, who joins or is let in, and by undo or reopening', () => {
+  it('a closed board changes only in ratings, takeaways, privacy, names, hidden words, topics to carry over, its deputy, who joins or is let in, and by undo or reopening', async () => {
     const resultOf = (board: Board) => new Map([...countVotes(board)].map(([id, { all }]) => [id, all]))
     const bare = (board: Board, answerId: string | null = null) => ({
       ...board,
@@ -209,7 +209,7 @@ describe('after any history', () => {
       ...{ topics: shown(board.topics), participants: shown(board.participants) },
       lines: shown(new Map([...board.lines].filter(([id, { topicId }]) => topicId !== null && id !== answerId))),
     })
-    always(({ before, after, command, by }) => {
+    await always(({ before, after, command, by }) => {
       if (before.stage !== 'closed' || ['forget', 'undo', 'reopen', 'start-over'].includes(command.type)) return
       const aboutPeople = [
         'rename',
@@ -232,8 +232,8 @@ describe('after any history', () => {
     })
   })
 
-  it('the log contains no names or texts, and replaying it leads to the same board without them', () => {
-    histories(({ board, log }, { settings }) => {
+  it('the log contains no names or texts, and replaying it leads to the same board without them', async () => {
+    await histories(({ board, log }, { settings }) => {
       expect(JSON.stringify(log)).not.toContain('word-')
       expect(replay(settings, noon, log)).toEqual(withoutWords(board))
     })
@@ -241,8 +241,8 @@ describe('after any history', () => {
 })
 
 describe('the browser', () => {
-  it('accepts and refuses the same commands as the server', () => {
-    always((step) => {
+  it('accepts and refuses the same commands as the server', async () => {
+    await always((step) => {
       const seen = seenBy(step)
       const { command } = step
       if (!seen || ofTheSite.has(command.type)) return
@@ -262,8 +262,8 @@ describe('the browser', () => {
     })
   })
 
-  it('shows a pending command as the server will', () => {
-    always((step) => {
+  it('shows a pending command as the server will', async () => {
+    await always((step) => {
       const seen = seenBy(step)
       const { command, by, after } = step
       if (!seen || 'system' in by || !step.events) return
@@ -294,8 +294,11 @@ describe('the browser', () => {
     })
   })
 
-  it('shows a note on a topic from an earlier board, also once that was merged into a hidden one', () => {
-    const settings = { ...fc.sample(aHistory, { seed: 1, numRuns: 1 })[0]?.settings, topicsHidden: true } as Settings
+  it('shows a note on a topic from an earlier board, also once that was merged into a hidden one', async () => {
+    const settings = {
+      ...(await fc.sample(aHistory, { seed: 1, numRuns: 1 }))[0]?.settings,
+      topicsHidden: true,
+    } as Settings
     const types = ['carry-in', 'propose', 'merge-topics', 'add-line'] as const
     const tries = types.map((type) => ({ type, who: type === 'add-line' ? 4 : 0, pick: 0, passes: 0 }))
     const step = play({ settings, tries }).steps.at(-1) as Step
@@ -310,8 +313,8 @@ describe('the browser', () => {
     expect(shown.map(({ text }) => text)).toEqual([line?.text])
   })
 
-  it('gets from any view to any later one by patches that went through JSON', () => {
-    fc.assert(
+  it('gets from any view to any later one by patches that went through JSON', async () => {
+    await fc.assert(
       fc.property(aHistory, fc.nat(), fc.nat(), fc.constantFrom(...KINDS), (history, a, b, kind) => {
         const views = play(history).steps.map(({ after }) => viewBoard(after, kind))
         const [from, to] = [a % views.length, b % views.length].sort((x, y) => x - y)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#domains/board/model/state'
 import { RATING_PERIOD_MS } from '#domains/board/rules/after-meeting'
@@ -60,9 +60,9 @@ describe('rating a meeting', () => {
 })
 
 describe('a rating', () => {
-  it("changes no byte of other people's views while there are fewer than three", () => {
+  it("changes no byte of other people's views while there are fewer than three", async () => {
     let differed = 0
-    fc.assert(
+    await fc.assert(
       fc.property(aHistory, fc.integer({ min: 1, max: 5 }), (history, value) => {
         for (const { after } of play(history).steps) {
           const rated = [...after.participants.values()].filter(({ rating }) => rating !== null)

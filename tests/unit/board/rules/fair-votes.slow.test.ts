@@ -27,14 +27,14 @@ const rulesOf = ({ settings: { stacking, selfVotes, votesNamed } }: Board) => ({
 const anyVotes = (board: Board) => [...board.ballots.keys()].some((id) => totalVotesCastBy(board, id) > 0)
 
 describe('in any history', () => {
-  it('votes keep the rules under which they were cast', () => {
-    always((steps) => {
+  it('votes keep the rules under which they were cast', async () => {
+    await always((steps) => {
       for (const { before, after } of steps) if (anyVotes(before)) expect(rulesOf(after)).toEqual(rulesOf(before))
     })
   })
 
-  it('no one votes for their own topic if the board forbids it, merged or not', () => {
-    always((steps) => {
+  it('no one votes for their own topic if the board forbids it, merged or not', async () => {
+    await always((steps) => {
       // A guest may have voted for a topic that turns out to be their own.
       if (steps.some(({ events }) => events?.some(({ type }) => type === 'guest-merged'))) return
 
@@ -54,8 +54,8 @@ describe('in any history', () => {
     })
   })
 
-  it('there are no more paper votes than the voters on paper have, each counted once', () => {
-    always((steps) => {
+  it('there are no more paper votes than the voters on paper have, each counted once', async () => {
+    await always((steps) => {
       for (const { after } of steps) {
         const { stacking, votesEach } = after.settings
         const over = ['removed', 'merged', 'discussed']
@@ -68,8 +68,8 @@ describe('in any history', () => {
     }, paper)
   })
 
-  it('a guest who has signed in before the close has no second ballot', () => {
-    always((steps) => {
+  it('a guest who has signed in before the close has no second ballot', async () => {
+    await always((steps) => {
       const guests = new Set<string>()
       for (const { after, events } of steps) {
         for (const event of events ?? [])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { applyEvents, type BoardActor, decide } from '#domains/board/decide/decide'
 import { privateViewOf, Reader, type Viewer, viewerAccessOf } from '#domains/board/live/reader'
@@ -161,15 +161,18 @@ describe('two boards that differ only in who wrote a text without a name', () =>
     })
   }
 
-  it.each(secrets)('give a new browser the same views, frames and refusals: %s', (_name, secret, first, later) => {
-    const voting = fc.record({ selfVotes: fc.boolean(), stacking: fc.boolean(), votesHidden: fc.boolean() })
-    const history = fc.array(fc.constantFrom(...alwaysPossible, ...later), { minLength: 5, maxLength: 20 })
+  it.each(secrets)(
+    'give a new browser the same views, frames and refusals: %s',
+    async (_name, secret, first, later) => {
+      const voting = fc.record({ selfVotes: fc.boolean(), stacking: fc.boolean(), votesHidden: fc.boolean() })
+      const history = fc.array(fc.constantFrom(...alwaysPossible, ...later), { minLength: 5, maxLength: 20 })
 
-    fc.assert(
-      fc.property(voting, fc.constantFrom(bo, phone), history, (rules, owner, steps) => {
-        const seen = (author: BoardActor) => seenByLaptop({ ...rules, ...secret }, author, [...first, ...steps])
-        expect(seen(owner)).toEqual(seen(by('ana')))
-      }),
-    )
-  })
+      await fc.assert(
+        fc.property(voting, fc.constantFrom(bo, phone), history, (rules, owner, steps) => {
+          const seen = (author: BoardActor) => seenByLaptop({ ...rules, ...secret }, author, [...first, ...steps])
+          expect(seen(owner)).toEqual(seen(by('ana')))
+        }),
+      )
+    },
+  )
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { applyEvents, decide } from '#domains/board/decide/decide'
 import type { Board, Id, Round } from '#domains/board/model/state'
@@ -71,9 +71,9 @@ const shown = (board: Board) => [
     .map((id) => JSON.stringify(privateViewOfParticipant(board, id, id === 'p0'))),
 ]
 
-it('shows everyone the same bytes, whichever process serves them', () => {
+it('shows everyone the same bytes, whichever process serves them', async () => {
   let named = 0
-  fc.assert(
+  await fc.assert(
     fc.property(aHistory, (history) => {
       const open = { ...history.settings, votesNamed: true, votesHidden: false }
       for (const { after, events } of play({ ...history, settings: open }).steps) {
@@ -114,9 +114,9 @@ it('picks the same Roman vote as the last one if two were opened in the same mil
   }
 })
 
-it('undoes acts of another process with the same result', () => {
+it('undoes acts of another process with the same result', async () => {
   let undone = 0
-  fc.assert(
+  await fc.assert(
     fc.property(aHistory, (history) => {
       for (const { after, now, events } of play(history).steps) {
         const last = [...after.acts.values()].findLast((one) => !one.undone)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Channel } from '#domains/board/live/view-patch-channel'
 import { type Board, isHiddenUntilVoting, takenBackTitle } from '#domains/board/model/state'
@@ -113,9 +113,9 @@ describe('removed texts', () => {
 })
 
 describe('hidden texts', () => {
-  it("are in no byte of other people's views, and return when restored", () => {
+  it("are in no byte of other people's views, and return when restored", async () => {
     let hidden = 0
-    fc.assert(
+    await fc.assert(
       fc.property(aHistory, (history) => {
         const { steps, board } = play(history)
         for (const { after, events } of steps) if (events) hidden += expectHiddenFromOthers(after)
@@ -130,9 +130,9 @@ describe('hidden texts', () => {
     expect(hidden).toBeGreaterThan(200)
   })
 
-  it('are in no patch for clients that reconnect', () => {
+  it('are in no patch for clients that reconnect', async () => {
     let given = 0
-    fc.assert(
+    await fc.assert(
       fc.property(aHistory, fc.constantFrom('public', 'participant', 'moderator'), (history, kind) => {
         const { steps, board } = play(history)
         const first = steps[0]

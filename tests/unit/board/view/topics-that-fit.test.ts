@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { estimateTopicsFittingInTime, expectedMsPerTopic, type Queue } from '#domains/board/view/topic-time-estimates'
 import { viewBoard } from '#domains/board/view/view'
@@ -94,8 +94,8 @@ const aQueue = fc
 const aWhile = fc.integer({ min: -60, max: 600 }).map(minutes)
 
 describe('any finish line', () => {
-  it('never promises more time than there is', () => {
-    fc.assert(
+  it('never promises more time than there is', async () => {
+    await fc.assert(
       fc.property(aQueue, aWhile, (some, left) => {
         const line = estimateTopicsFittingInTime(some, noon, noon + left)
         if (!line) throw new Error('There is always a line near the meeting.')
@@ -110,8 +110,8 @@ describe('any finish line', () => {
     )
   })
 
-  it('moves up as time passes, and down if the event is extended', () => {
-    fc.assert(
+  it('moves up as time passes, and down if the event is extended', async () => {
+    await fc.assert(
       fc.property(aQueue, aWhile, fc.integer({ min: 0, max: 90 }).map(minutes), (some, left, more) => {
         const fits = (now: number, until: number) => estimateTopicsFittingInTime(some, now, until)?.fits.length ?? 0
         const at = fits(noon, noon + left)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { logEntryText } from '#components/board/dialogs/moderator-log-texts.ts'
 import { buildBoardLookupMaps } from '#components/board/live/board-lookup-maps.ts'
@@ -10,8 +10,8 @@ import { aHistory, play } from '#tests/unit/board/histories'
 const spoken = (shown: BoardView, meId?: string) =>
   shown.acts.map((one) => logEntryText(one, buildBoardLookupMaps(shown), meId).replace(/[\u2068\u2069]/g, ''))
 
-it('has a sentence for every act of random histories', () => {
-  fc.assert(
+it('has a sentence for every act of random histories', async () => {
+  await fc.assert(
     fc.property(aHistory, (history) => {
       for (const { kind } of play(history).board.acts.values())
         expect(logEntryText({ kind, by: null, target: null }, { topics: new Map(), people: new Map() })).not.toBe(

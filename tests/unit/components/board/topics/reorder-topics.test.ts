@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { ChoosingLayout } from '#components/board/topics/choosing-layout.tsx'
@@ -49,8 +49,8 @@ it('puts a topic beside the one that it was dropped on, wherever that is by then
     expect(dropped(more, topicId, side, beside)).toBeNull()
 })
 
-it("announces a moved topic's place, and shows it there before the server answers", () => {
-  fc.assert(
+it("announces a moved topic's place, and shows it there before the server answers", async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.nat(4), fc.nat(4), fc.constantFrom('before', 'after')), { maxLength: 6 }),
       (steps) => {

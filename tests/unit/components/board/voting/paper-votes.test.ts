@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { ChoosingBar } from '#components/board/bar/choosing-bar.tsx'
 import { BoardMenu } from '#components/board/dialogs/board-menu.tsx'
@@ -19,7 +19,7 @@ const voting = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'voting' 
 
 const single = act(withTopics(aBoard({ votesEach: 1 })), by('mo'), { type: 'set-phase', phase: 'voting' })
 
-it('enters paper votes in an order in which the board accepts every step', () => {
+it('enters paper votes in an order in which the board accepts every step', async () => {
   // With one vote each, all votes together are at most as many as the people.
   const one = fc
     .nat(3)
@@ -28,7 +28,7 @@ it('enters paper votes in an order in which the board accepts every step', () =>
         .nat(voters)
         .chain((tea) => fc.record({ voters: fc.constant(voters), tea: fc.constant(tea), naps: fc.nat(voters - tea) })),
     )
-  fc.assert(
+  await fc.assert(
     fc.property(one, one, (from, to) => {
       const count = ({ voters, tea, naps }: typeof from) => ({
         voters,
