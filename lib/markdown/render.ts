@@ -29,6 +29,9 @@ export const sanitizeSchema: Schema = {
   protocols: { ...defaultSchema.protocols, href: linkSchemes },
 }
 
+/** The converter's own list of allowed schemes lacks `tel` and `sms`. `sanitizeSchema` decides instead. */
+export const leaveSchemesToSanitizer = { allowDangerousProtocol: true }
+
 // Disabled: HTML, so that `List<String>` stays text; single-tilde strikethrough, so that `3~5 or 7~9` stays text; and
 // email autolinks, which take quadratic time after an open bracket (remark-gfm adds them later anyway).
 const parser = unified()
@@ -40,7 +43,7 @@ const parser = unified()
 
 const processor = perLanguage(() =>
   unified()
-    .use(remarkRehype)
+    .use(remarkRehype, leaveSchemesToSanitizer)
     .use(rehypeSanitize, sanitizeSchema)
     .use(() => prefixFootnoteLabel)
     .use(linkify, { strict: true })

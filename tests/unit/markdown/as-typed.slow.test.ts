@@ -85,7 +85,9 @@ it.each([
   ['+1-202-555-0102', 'tel:+1-202-555-0102'],
   ['sms:+12025550102', 'sms:+12025550102'],
 ])('links %s to %s', (target, url) => {
-  for (const { page, html, text } of [shown(`[Here](${target})`), shown(`[Here][1]\n\n[1]: ${target}`)]) {
+  const inline = `[Here](${target})`
+  const ways = [shown(inline), shown(inline, renderArticleOrThrow), shown(`[Here][1]\n\n[1]: ${target}`)]
+  for (const { page, html, text } of ways) {
     expect(page).toContain(`href="${url.replace(site, '')}"`)
     expect(html).toContain(`href="${url}"`)
     expect(text).toBe(`Here (${url.replace(/^\w+:(?!\/)/, '')})`)
