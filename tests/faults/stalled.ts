@@ -30,6 +30,11 @@ const SLOWER = 4
 const PATIENCE_MS = 60_000
 const LONGEST_FLOOD_MS = 600_000
 
+/** How long a round of commands took to be received, and its size. */
+type Round = { ms: number; bytes: number }
+
+const bytesOf = (rounds: readonly Round[]) => rounds.reduce((sum, { bytes }) => sum + bytes, 0)
+
 /**
  * Some readers stop reading while commands flood the board. The others must get each change as fast as before. Stalled
  * readers must be disconnected before the process buffers much for them, and one that resumes must recover by itself.
@@ -45,8 +50,7 @@ export async function stalledReaders(site: Site): Promise<string[]> {
   const first = JSON.parse(page.answered ? (page.text ?? '') : '') as BoardPage
   const follower = new Follower(boardId, first, [port], () => '')
   follower.start()
-  /** The duration of a round until it is received, in ms, and its size in bytes. */
-  const round = async () => {
+  const round = async (): Promise<Round> => {
     reader.forget()
     const begun = performance.now()
     // One by one: the process sends changes that come together as one patch, and these two cancel out.
@@ -54,23 +58,22 @@ export async function stalledReaders(site: Site): Promise<string[]> {
     return { ms: performance.now() - begun, bytes: Buffer.byteLength(reader.text()) }
   }
   try {
-    const before: number[] = []
-    for (let number = 0; number < ROUNDS_BEFORE; number++) before.push((await round()).ms)
+    const before: Round[] = []
+    for (let number = 0; number < ROUNDS_BEFORE; number++) before.push(await round())
     const most = (await kernelHolds()) + BEYOND
     // Counted before the flood: if that takes long, the browser notices the silence and reconnects during it.
     const opened = follower.connections
     follower.deafen(LONGEST_FLOOD_MS)
     for (let number = 0; number < STALLED; number++) stalled.push(openStalled(port, boardId))
-    const meanwhile: number[] = []
-    for (let flowed = 0; flowed < most;) {
-      const { ms, bytes } = await round()
-      meanwhile.push(ms)
-      flowed += bytes
-    }
-    const slower = median(meanwhile) / median(before)
+    const meanwhile: Round[] = []
+    while (bytesOf(meanwhile) < most) meanwhile.push(await round())
+    const slower = median(meanwhile.map(({ ms }) => ms)) / median(before.map(({ ms }) => ms))
     const breaches =
       slower > SLOWER ? [`beside readers that do not read, a round took ${slower.toFixed(1)} times as long`] : []
-    return [...breaches, ...(await notCut(stalled)), ...(await notBack(boardId, follower, opened))]
+    breaches.push(...(await notCut(stalled)))
+    // The follower has read before, so the kernel has enlarged its buffer, by an amount that depends on timing.
+    while (bytesOf(meanwhile) < 2 * most) meanwhile.push(await round())
+    return [...breaches, ...(await notBack(boardId, follower, opened))]
   } finally {
     follower.stop()
     reader.close()
