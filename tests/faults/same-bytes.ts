@@ -37,6 +37,7 @@ export function plain(text: string): string {
   const said = isPage ? `${wordsOf(text)}\n${dataOf(text)}` : text
   const untimed = said
     .replaceAll(/"(now|present|joinCode|spentMs|dueInMs)":(?:\d+|"[^"]*")/g, '"$1":0')
+    .replaceAll(/"code":"[A-Z0-9]{10}"/g, '"code":0')
     .split('\n\n')
     .filter((frame) => !/^event: (?:beat|pulse|presence)$/m.test(frame))
     .join('\n\n')

@@ -401,7 +401,7 @@ describe('a live meeting with private notes', () => {
 
     const own = [paths.board(live.event.slug), `/api/boards/${live.event.id}`, 'stream']
     expect(telling(sent, note)).toEqual(expect.arrayContaining(own))
-    expect(telling(sent, roomCode).toSorted()).toEqual(own.toSorted())
+    expect(telling(sent, roomCode).toSorted()).toEqual([...own, paths.tableCards(live.event.slug)].toSorted())
   })
 
   test('keeps both from an onlooker after closing', async () => {

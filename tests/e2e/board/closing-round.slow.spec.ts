@@ -133,7 +133,7 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
 
     // Publishing has made the board's notes private, and this guest has only typed a name.
     await expect(phone.getByText('The notes are private, so ask someone')).toBeVisible()
-    await expect(phone.getByRole('listitem').filter({ hasText: takeaways[0] })).toHaveCount(0)
+    await expect(phone.getByRole('listitem').filter({ hasText: String(takeaways[0]) })).toHaveCount(0)
     await keepScreen(phone, 'an onlooker has their own takeaway')
     const sheet = await openMore(phone, 'Restore a backup every month')
     await expect(sheet).toContainText('This also leaves the published notes')

@@ -55,6 +55,7 @@ import {
 import { runNotesAction } from '#domains/notes/editing/commands-api'
 import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
 import { emailNewLink, emailNotes, sendNotesEmailsNow } from '#domains/notes/editing/commands-emails'
+import { removeUnpublishableFromNotes } from '#domains/notes/editing/commands-remove-unpublishable'
 import { blockAddress, blockPerson, unblockPerson } from '#domains/organize/commands-block-person'
 import { addOrganizer, setRole } from '#domains/people/commands'
 import { saveReportNoteAndStatus } from '#domains/people/conduct-reports'
@@ -500,6 +501,13 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id, text } = await pastNotes()
     const run = (actor: Actor) => saveNotesDraft(actor, id, text)
     return { run, act: 'notes-saved', subjectId: id, again: 'edited-meanwhile' }
+  },
+  removeUnpublishableFromNotes: async () => {
+    const { id } = await pastNotes()
+    const joinUrl = 'https://call.example.org/j/8123456789'
+    await db().event.update({ where: { id }, data: { joinUrl } })
+    await db().notes.update({ where: { eventId: id }, data: { markdown: `We met at ${joinUrl}` } })
+    return { run: (actor) => removeUnpublishableFromNotes(actor, id), act: 'notes-saved', subjectId: id, again: 'ok' }
   },
   publishNotes: async () => {
     const { id, text } = await pastNotes()
