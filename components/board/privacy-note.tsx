@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { isOnlooker } from '#components/board/seat/people.ts'
 import { boardPrivacyText } from '#components/site/event-privacy-text.ts'
 import { t } from '#lib/translation/t'
@@ -12,9 +13,10 @@ export function PrivacyNote(): ReactNode {
   return text ? <p className="text-fine text-muted">{text}</p> : null
 }
 
-/** What an onlooker reads in place of the notes. */
+/** What an onlooker reads in place of the notes. Published notes have their own page, which says who may read them. */
 export function OnlookerNote(): ReactNode {
-  if (!useBoard(isOnlooker)) return null
+  const { hasNotes } = useBoardEvent()
+  if (!useBoard(isOnlooker) || hasNotes) return null
 
   return <p>{t('The notes are private, so ask someone at the event to let you in.')}</p>
 }

@@ -128,12 +128,15 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
     await page.getByRole('button', { name: 'Remove from the notes' }).click()
     await expect(page.getByText('Removed from the notes.')).toBeVisible()
     expect(await draft()).not.toContain(lines[0].text)
+    const othersTakeaway = phone.getByRole('listitem').filter({ hasText: String(takeaways[0]) })
+    await expect(othersTakeaway).not.toHaveCount(0)
     await publishFromReview(page)
     await expect(page.getByText('Published. Everyone can read them now.')).toBeVisible()
 
     // Publishing has made the board's notes private, and this guest has only typed a name.
-    await expect(phone.getByText('The notes are private, so ask someone')).toBeVisible()
-    await expect(phone.getByRole('listitem').filter({ hasText: String(takeaways[0]) })).toHaveCount(0)
+    await expect(othersTakeaway).toHaveCount(0)
+    await expect(phone.getByRole('link', { name: 'Read notes' })).toBeVisible()
+    await expect(phone.getByText('The notes are private, so ask someone')).toHaveCount(0)
     await keepScreen(phone, 'an onlooker has their own takeaway')
     const sheet = await openMore(phone, 'Restore a backup every month')
     await expect(sheet).toContainText('This also leaves the published notes')
