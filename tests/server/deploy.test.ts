@@ -202,7 +202,10 @@ test(
   async () => {
     const { server, laptop } = await aServerWith(release.commit)
     const settings = server.read('/etc/quorum.env')
-    const runningPrograms = () => server.must('readlink /proc/[0-9]*/exe || true')
+    // Only the site's own processes: the test's stand-ins on this server run on Node too.
+    const runningPrograms = () =>
+      server.must('grep -ls /quorum.service /proc/[0-9]*/cgroup | sed s/cgroup/exe/ | xargs readlink || true')
+    expect(await runningPrograms()).toContain('/nodejs-24')
     expect(await runningPrograms()).not.toContain('/nodejs-26')
 
     // An upgrade doesn't turn security updates on, so doctor must say that they are off.

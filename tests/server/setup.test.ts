@@ -164,7 +164,7 @@ test(
     await first.must('systemctl reload quorum')
     // It can't reach conda-forge, so it keeps Node and PostgreSQL.
     expect(await first.must('journalctl -u quorum -o cat -b')).toMatch(
-      /The site keeps version 24.*The site keeps version 18.*the new version is running/s,
+      /The site keeps version 26.*The site keeps version 18.*the new version is running/s,
     )
     expect(await goingAt(first)).toBe(1)
     await uploadCover()
