@@ -20,7 +20,7 @@ export function mayWriteTakeaway(state: BoardState, now: Instant): boolean {
   return isAskedAboutMeeting(state) && !state.view.notesWithheld && isClosingRoundOpen(state.view, now)
 }
 
-/** Someone who can't read the notes, as after they became private, still sees their own takeaway, so that they can take it back. */
+/** The takeaways to show. A guest who may not read the notes still sees their own, so that they can take it back. */
 export function shownTakeawaysOf({ view, me }: BoardState): TakeawayView[] {
   return view.notesWithheld && me?.takeaway ? [me.takeaway] : (view.closing ?? [])
 }

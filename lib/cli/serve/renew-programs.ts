@@ -16,7 +16,10 @@ export async function renewProgramsForUpgrade(): Promise<void> {
   if (runsOnOwnNode && renewed.includes('nodejs')) startOverOn(ownNode)
 }
 
-/** The previous release's supervisor starts this version with the Node that it remembers. Call this before opening anything. */
+/**
+ * Restarts this process on a supported Node. During an upgrade, the previous release starts us with its own, older Node.
+ * Call this before opening any file or connection.
+ */
 export async function switchToSupportedNode(): Promise<void> {
   if (!isSupportedNode()) startOverOn(await ensureNode())
 }

@@ -72,7 +72,7 @@ describe('random histories', () => {
 })
 
 describe('after any history', () => {
-  it('nobody exceeds their votes, and removed participants have none; people who left the community keep theirs without a name', async () => {
+  it('no one casts more votes than allowed, and a vote that outlasts its voter’s removal carries no name', async () => {
     await always(({ after }) => {
       for (const [id, ballot] of after.ballots) {
         expect(votesSpent(after, id)).toBeLessThanOrEqual(after.settings.votesEach)
@@ -178,7 +178,7 @@ describe('after any history', () => {
     })
   })
 
-  it('nobody who left speaks, stands in or owns an action, and removing somebody with their texts leaves none, unless the Chatham House Rule applies', async () => {
+  it('a removed person is never the speaker or acting moderator, and removing their texts takes their named topics off the list', async () => {
     await always(({ after, command, events }) => {
       for (const id of [...tableNumbers(after).map((table) => tableStateOf(after, table).speakerId), after.deputy?.id])
         if (id) expect(after.participants.get(id)?.removedAt).toBeNull()
