@@ -9,3 +9,14 @@ export function tabStorage(): Storage | null {
     return null
   }
 }
+
+/** The device's `localStorage`, which all tabs share and which outlasts them. Null where `tabStorage` is. */
+export function deviceStorage(): Storage | null {
+  if (typeof window === 'undefined') return null
+
+  try {
+    return localStorage
+  } catch {
+    return null
+  }
+}
