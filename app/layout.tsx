@@ -10,6 +10,7 @@ import { SkipLink } from '#components/layout/skip-link.tsx'
 import { pageTitleTemplateOf } from '#components/layout/title-and-preview-metadata.ts'
 import { Translations } from '#components/layout/translations.tsx'
 import { QuickSearch } from '#components/search/quick-search.tsx'
+import { DeviceTextsKeeper } from '#components/ui/device-texts-keeper.tsx'
 import { EmailOutageProvider } from '#components/ui/email-outage.tsx'
 import { FullWidthInputScript } from '#components/ui/full-width-input-script.tsx'
 import { HourCycleProvider } from '#components/ui/hour-cycle.tsx'
@@ -107,6 +108,7 @@ export default async function RootLayout({ children }: { children: ReactNode }):
         <Prefetching />
         <Translations language={siteLanguage()} version={loadCatalog(siteLanguage())?.version}>
           <SkipLink />
+          <DeviceTextsKeeper />
           <SiteAccessProvider membersOnly={membersOnly}>
             <HourCycleProvider site={hourCycle}>
               <EmailOutageProvider outage={emailOutage}>{children}</EmailOutageProvider>

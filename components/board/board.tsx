@@ -23,11 +23,11 @@ import { useResumedSignIn } from '#components/board/seat/use-resumed-sign-in.ts'
 import { useShortcuts } from '#components/board/shortcuts/use-shortcuts.ts'
 import { hasDiscussedTopic } from '#components/board/stage/stage-topics.ts'
 import { AnswersProvider } from '#components/board/takeaway/answers-context.tsx'
+import { NotSaved } from '#components/board/texts/not-saved.tsx'
 import { ChoosingLayout } from '#components/board/topics/choosing-layout.tsx'
 import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-context.tsx'
 import { FrequentTopicsProvider } from '#components/board/topics/frequent-topics-context.tsx'
 import { useReturnedVotesAnnouncement } from '#components/board/topics/merged-topics.tsx'
-import { RefusedTextList } from '#components/board/topics/refused-text-list.tsx'
 import { useLinkTarget } from '#components/board/topics/use-link-target.ts'
 import { useScrollToAddedTopic } from '#components/board/topics/use-scroll-to-added-topic.ts'
 import { useAutomaticDoneMark } from '#components/board/voting/use-voting.ts'
@@ -148,8 +148,7 @@ function BoardShell({ idea, notice, afterward, actions }: BoardShellProps): Reac
       <main id={contentId} tabIndex={-1} data-home={layout === 'choosing' ? 'stage' : undefined} className="board-main">
         <BoardNotices>
           {meeting && layout === 'choosing' ? <meeting.BegunAnswer /> : null}
-          {meeting && layout !== 'discussion' ? <meeting.UnsentNote /> : null}
-          <RefusedTextList />
+          <NotSaved />
         </BoardNotices>
         {/* The bar comes before the topics in the HTML, as there may be hundreds of them. */}
         <BottomBar idea={idea}>{bar}</BottomBar>

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
+import { ForgetBrowserForm } from '#components/ui/forget-browser-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { TimeText } from '#components/ui/time-text.tsx'
@@ -55,7 +56,7 @@ export function SignedInDevices({ sessions, zone, end, endOthers, endAll }: Prop
             <SubmitButton variant="secondary">{t('Sign out of other devices')}</SubmitButton>
           </form>
         ) : null}
-        <form action={endAll}>
+        <ForgetBrowserForm action={endAll}>
           <ConfirmButton
             variant="secondary"
             question={t('Sign out of all devices?')}
@@ -64,7 +65,7 @@ export function SignedInDevices({ sessions, zone, end, endOthers, endAll }: Prop
           >
             {t('Sign out of all devices')}
           </ConfirmButton>
-        </form>
+        </ForgetBrowserForm>
       </div>
     </>
   )

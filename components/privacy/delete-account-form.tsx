@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
+import { ForgetBrowserForm } from '#components/ui/forget-browser-form.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { useForm } from '#components/ui/form/use-form.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -12,7 +13,7 @@ import { t } from '#lib/translation/t'
 export function DeleteAccountForm({ action }: { action: FormAction }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'forget' })
   return (
-    <form action={submit} className="grid gap-5">
+    <ForgetBrowserForm action={submit} className="grid gap-5">
       <FormErrors failure={failure} scope="forget" />
       <Checkbox
         key={`words-${typed.words}`}
@@ -35,6 +36,6 @@ export function DeleteAccountForm({ action }: { action: FormAction }): ReactNode
       <div>
         <SubmitButton variant="danger">{t('Delete my account')}</SubmitButton>
       </div>
-    </form>
+    </ForgetBrowserForm>
   )
 }

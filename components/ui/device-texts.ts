@@ -1,3 +1,4 @@
+import { dayMs } from '#lib/time/lengths'
 import { deviceStorage } from './browser-storage.ts'
 
 // Texts that the server doesn't have yet stay on the device, so that a closed tab or an ended session loses none.
@@ -11,20 +12,23 @@ type Entry = { until: number; value: string }
 // Not translated: a key.
 const keyPrefix = 'quorum text '
 
-const dayMs = 24 * 60 * 60 * 1000
-
 const keyOf = (authorId: string, name: string): string => `${keyPrefix}${authorId} ${name}`
 
-/** Keeps a text for a week, or a day for someone who isn't signed in. An empty value deletes it. */
-export function storeDeviceText(author: Author, name: string, value: string): void {
+/**
+ * Keeps a text for a week from `typedAt`, or a day for someone who isn't signed in. An empty value deletes it. Returns
+ * false if the storage is blocked or full.
+ */
+export function storeDeviceText(author: Author, name: string, value: string, typedAt = Date.now()): boolean {
+  const storage = deviceStorage()
   const key = keyOf(author.id, name)
-  const entry: Entry = { until: Date.now() + (author.isSignedIn ? 7 : 1) * dayMs, value }
+  const entry: Entry = { until: typedAt + (author.isSignedIn ? 7 : 1) * dayMs, value }
 
   try {
-    if (value === '') deviceStorage()?.removeItem(key)
-    else deviceStorage()?.setItem(key, JSON.stringify(entry))
+    if (value === '') storage?.removeItem(key)
+    else storage?.setItem(key, JSON.stringify(entry))
+    return Boolean(storage)
   } catch {
-    // With full storage, the text lasts as long as its page.
+    return false
   }
 }
 
@@ -37,18 +41,18 @@ export function listDeviceTexts(authorId: string, namePrefix: string): string[] 
   return keysStartingWith(keyOf(authorId, namePrefix)).flatMap((key) => readUnlessExpired(key) ?? [])
 }
 
-/** How many texts these authors, or all, have on this device. Deletes the expired ones on the way. */
-export function countDeviceTexts(authorIds?: readonly string[]): number {
-  return keysOf(authorIds).filter((key) => readUnlessExpired(key) !== null).length
+/** How many texts anyone has on this device. */
+export function countDeviceTexts(): number {
+  deleteExpiredDeviceTexts()
+  return keysStartingWith(keyPrefix).length
 }
 
-/** Deletes the texts of these authors, or of all. */
-export function deleteDeviceTexts(authorIds?: readonly string[]): void {
-  for (const key of keysOf(authorIds)) deviceStorage()?.removeItem(key)
+export function deleteExpiredDeviceTexts(): void {
+  for (const key of keysStartingWith(keyPrefix)) readUnlessExpired(key)
 }
 
-function keysOf(authorIds: readonly string[] | undefined): string[] {
-  return authorIds ? authorIds.flatMap((id) => keysStartingWith(keyOf(id, ''))) : keysStartingWith(keyPrefix)
+export function deleteAllDeviceTexts(): void {
+  for (const key of keysStartingWith(keyPrefix)) deviceStorage()?.removeItem(key)
 }
 
 function keysStartingWith(prefix: string): string[] {

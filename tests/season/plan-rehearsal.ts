@@ -39,6 +39,7 @@ const rehearsal = inOrder(
   board.command(organizerName, { type: 'drop-topic', topicId: null }),
   board.unpublish,
   board.startOver,
+  board.sendRehearsalNote(absent),
 )
 
 /** The same evening, with or without a rehearsal that publishes its notes. */

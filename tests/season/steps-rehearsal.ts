@@ -112,3 +112,12 @@ export const startOver = stepOf(organizerName, 'starts over', async (scene) => {
   for (const person of scene.world.people) person.inbox = person.inbox.filter(({ kind }) => kind !== 'notes-sent')
   return done
 })
+
+/** A phone that was offline during the rehearsal sends its note now. */
+export const sendRehearsalNote = (name: string) =>
+  stepOf(name, 'sends a note from before Start over', async (scene) => {
+    const note = { type: 'add-line', kind: 'note', text: 'Still trying', startOverId: null } as const
+    const sent = await send(scene, ({ topics: [topic] }) => topic && { ...note, topicId: topic.id })
+    deepStrictEqual(sent.ok || sent.failure.code, 'started-over')
+    return ok(null)
+  })

@@ -112,6 +112,15 @@ export default async function PrivacyPage(): Promise<ReactNode> {
           )}
         </p>
       </Section>
+      <Section title={t('On your device')}>
+        <Prose>
+          <p>
+            {t(
+              'What you type on a board or in an editor stays in your browser until it’s saved or discarded, so that a closed tab loses nothing. It stays for a week at most, or a day if you aren’t signed in. “Sign out” and “I’m someone else” delete it, after asking.',
+            )}
+          </p>
+        </Prose>
+      </Section>
       <Section title={t('Email')}>
         <Prose>
           <p>

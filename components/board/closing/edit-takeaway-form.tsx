@@ -1,39 +1,45 @@
 'use client'
 
-import { type FormEvent, type ReactNode, useId, useRef } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { isSavedOrKept } from '#components/board/live/command-outbox.ts'
-import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
+import { type FormEvent, type ReactNode, useId, useRef, useState } from 'react'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import { takeawayEditField } from '#components/board/live/places.ts'
 import { submitOnEnter } from '#components/board/parts/growing-field.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { tooLongText } from '#components/board/parts/too-long.ts'
+import { useTextField } from '#components/board/texts/use-text-field.ts'
 import { NoteVisibilityHint } from '#components/board/topics/note-visibility-hint.tsx'
 import { TEXT_LIMITS } from '#domains/board/model/text-limits'
 import { t } from '#lib/translation/t'
 
-const takeawayErrorKey = 'takeaway'
-
 /** The form that edits the viewer's takeaway. */
 export function EditTakeawayForm({ close }: { close: () => void }): ReactNode {
-  const saved = useBoard(({ me }) => me?.takeaway?.text ?? '')
-  const { run, store } = useBoardLive()
+  const { store } = useBoardLive()
+  const [saved] = useState(() => store.get().me?.takeaway?.text ?? '')
   const field = useRef<HTMLTextAreaElement>(null)
-  const busy = useIsCommandPending(takeawayErrorKey)
   const hintId = useId()
 
-  async function send(event: FormEvent): Promise<void> {
-    event.preventDefault()
-    const text = field.current?.value.replace(/\s+/g, ' ').trim()
-    if (!text) return field.current?.focus()
+  const read = (): string => field.current?.value.replace(/\s+/g, ' ') ?? ''
+  const home = useTextField({
+    field: takeawayEditField,
+    prefilled: { type: 'set-takeaway', text: saved },
+    read: () => ({ type: 'set-takeaway', text: read() }),
+    show(command) {
+      if (field.current) field.current.value = command && 'text' in command ? command.text : saved
+    },
+  })
 
-    const tooLong = tooLongText(text, TEXT_LIMITS.note)
-    if (tooLong) return store.refuse(takeawayErrorKey, { code: 'invalid', message: tooLong })
-    if (isSavedOrKept(await run({ type: 'set-takeaway', text }, takeawayErrorKey))) close()
+  function send(event: FormEvent): void {
+    event.preventDefault()
+    const tooLong = tooLongText(read(), TEXT_LIMITS.note)
+
+    if (!read().trim()) field.current?.focus()
+    else if (tooLong) store.refuse(takeawayEditField, { code: 'invalid', message: tooLong })
+    else home.send({ onSent: close })
   }
 
   return (
-    <form className="takeaway-form needs-script" onSubmit={(event) => void send(event)}>
+    <form className="takeaway-form needs-script" onInput={home.write} onSubmit={send}>
       <div className="takeaway-field">
         <textarea
           ref={field}
@@ -47,9 +53,9 @@ export function EditTakeawayForm({ close }: { close: () => void }): ReactNode {
           defaultValue={saved}
           onKeyDown={submitOnEnter}
         />
-        <SendButton busy={busy}>{t('Save takeaway')}</SendButton>
+        <SendButton busy={false}>{t('Save takeaway')}</SendButton>
       </div>
-      <RefusalMessage place={takeawayErrorKey} />
+      <RefusalMessage place={takeawayEditField} />
       <NoteVisibilityHint id={hintId} />
     </form>
   )

@@ -1,12 +1,12 @@
 'use client'
 
 import { type ReactNode, useId, useRef } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
-import { answerKey, useAnswers } from '#components/board/takeaway/answers-context.tsx'
+import { useAnswers } from '#components/board/takeaway/answers-context.tsx'
 import { Answer } from '#components/board/takeaway/takeaway-note.tsx'
 import { wholeHour } from '#components/board/takeaway/topics-to-ask-about.ts'
+import { useTypedAnswer } from '#components/board/takeaway/use-answer-field.ts'
 import { isOwnLine } from '#components/board/topics/own-line.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import type { Id } from '#domains/board/model/state'
@@ -41,13 +41,12 @@ function Edge({ id }: { id: Id }): ReactNode {
 
 function FrontNote({ id, progress, onDone }: { id: Id; progress: string | null; onDone: () => void }): ReactNode {
   const { title, seed } = useNoteSubject(id)
-  const { drafts, focusedId } = useAnswers()
+  const { focusedId } = useAnswers()
   const othersAnswer = useBoard((state) => othersAnswerOf(state, id))
-  const isSaving = useIsCommandPending(answerKey(useBoardLive().boardId, id))
   const note = useRef<HTMLDivElement>(null)
   const titleId = useId()
 
-  const unsentText = isSaving ? '' : (drafts[id]?.trim() ?? '')
+  const unsentText = useTypedAnswer(id)
   const hasWarned = useUnsentWarning(note, unsentText)
   const isLeftUnsent = hasWarned || (unsentText !== '' && focusedId !== id)
 

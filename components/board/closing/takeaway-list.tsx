@@ -55,12 +55,14 @@ function Takeaway({ takeaway, seed, isOwn }: TakeawayProps & { seed: string }): 
   )
 }
 
-export function TakeawayText({ takeaway: { id, text, hidden } }: { takeaway: TakeawayView }): ReactNode {
+export function TakeawayText({ takeaway: { id, text, hidden, pending } }: { takeaway: TakeawayView }): ReactNode {
+  const isOffline = useBoard(({ stuck }) => stuck)
   return (
     <>
       <p dir={directionOf(text)} className={hidden ? 'hidden-words' : undefined}>
         <TextWithLinks text={text} />
       </p>
+      {pending && isOffline ? <p className="fact text-muted">{t('Waiting for a connection')}</p> : null}
       {hidden ? <HiddenByModeratorNotice id={id} /> : null}
     </>
   )

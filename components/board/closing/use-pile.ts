@@ -1,6 +1,7 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { draftOwnerOf } from '#components/board/parts/use-draft.ts'
+import { viewerIdsOf } from '#components/board/live/store.ts'
 import { useAnswers, useTypedIds } from '#components/board/takeaway/answers-context.tsx'
 import { closingPileOf, wholeHour } from '#components/board/takeaway/topics-to-ask-about.ts'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
@@ -22,33 +23,35 @@ const pileOf = (ids: Id[]) => ({ ids, total: ids.length })
 /** The viewer's pile of questions. It is chosen once, so that no one else's answer changes it. */
 export function usePile(mayWrite: boolean): Pile {
   const { store } = useBoardLive()
-  const { isRestored, setFocusedId } = useAnswers()
+  const { setFocusedId } = useAnswers()
   const begunIds = useTypedIds()
   const hasTakeaway = useBoard(({ me }) => Boolean(me?.takeaway))
   // Not translated: a key.
-  const askedKey = useBoard((state) => draftKey(draftOwnerOf(state), `asked ${state.view.closedAt}`))
+  const askedKey = useBoard(({ me, viewer, view }) =>
+    draftKey(viewerIdsOf(me, viewer)[0] ?? '', `asked ${view.closedAt}`),
+  )
+
+  // The server can't read the browser's storage, and the board has read it by the end of the first effects.
+  const [isRestored, setIsRestored] = useState(false)
+  useEffect(() => setIsRestored(true), [])
 
   function choosePile() {
     const wasAsked = hasTakeaway || (isRestored && readTabDraft(askedKey) !== null)
     return pileOf(closingPileOf(store.get(), { asks: mayWrite && !wasAsked, begunIds }))
   }
 
-  const [{ ids, total }, setPile] = useState(choosePile)
+  const [pile, setPile] = useState(choosePile)
+  const ids = useBoard(({ index }) => pile.ids.filter((id) => id === wholeHour || index.topics.has(id)), haveSameItems)
 
   // Stored drafts, and whether the viewer took part, may be known only after the first render.
   const [known, setKnown] = useState({ isRestored, mayWrite })
-  const isOutdated = known.isRestored !== isRestored || known.mayWrite !== mayWrite
-  if (isOutdated) {
+  if (known.isRestored !== isRestored || known.mayWrite !== mayWrite) {
     setKnown({ isRestored, mayWrite })
     setPile(choosePile())
   }
 
-  // An answer whose saving failed while the board closed comes back after the pile was chosen.
-  const returned = closingPileOf(store.get(), { asks: false, begunIds }).filter((id) => !ids.includes(id))
-  if (!isOutdated && returned.length > 0) setPile({ ids: [...ids, ...returned], total: total + returned.length })
-
   function remove(...gone: Id[]): void {
-    setPile((pile) => ({ ...pile, ids: pile.ids.filter((id) => !gone.includes(id)) }))
+    setPile((last) => ({ ...last, ids: last.ids.filter((id) => !gone.includes(id)) }))
   }
 
   // The viewer has answered in another form or on another device.
@@ -67,5 +70,5 @@ export function usePile(mayWrite: boolean): Pile {
     setPile(pileOf([id]))
   }
 
-  return { ids, total, turn, open }
+  return { ids, total: pile.total, turn, open }
 }

@@ -13,7 +13,7 @@ import { RaisedHandsSheet } from '#components/board/stage/raised-hands-sheet.tsx
 import { ChooseTableSheet } from '#components/board/tables/choose-table.tsx'
 import { SplitTablesForm } from '#components/board/tables/split-tables-form.tsx'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
-import { TopicForm } from '#components/board/topics/form.tsx'
+import { EditTopicForm, TopicForm } from '#components/board/topics/form.tsx'
 import { MergeTopicsDialogContent } from '#components/board/topics/merge-topics.tsx'
 import { EditNoteForm, NoteSheet } from '#components/board/topics/note-sheet.tsx'
 import { TopicSheet, topicSheetTitleOf } from '#components/board/topics/topic-sheet.tsx'
@@ -110,9 +110,9 @@ export function DialogContent({ dialog, close, onSigningIn }: Props): ReactNode 
     case 'topic':
       return <TopicSheet topicId={dialog.topicId} />
     case 'edit':
-      return <TopicForm scope="dialog" topicId={dialog.topicId} close={close} />
+      return <EditTopicForm topicId={dialog.topicId} close={close} />
     case 'edit-title':
-      return <TopicForm scope="dialog" topicId={dialog.topicId} onlyTitle close={close} />
+      return <EditTopicForm topicId={dialog.topicId} onlyTitle close={close} />
     case 'merge':
       return <MergeTopicsDialogContent topicId={dialog.topicId} close={close} />
     case 'note':

@@ -24,7 +24,10 @@ export const justJoinedRefusal = perLanguage(() => ({
   message: t('You just joined, so people could guess that this topic is yours. Wait a little, then send it again.'),
 }))
 
-const signedOut = perLanguage(() => ({ code: 'signed-out', message: t('You’re signed out. Sign in and try again.') }))
+export const signedOutRefusal = perLanguage(() => ({
+  code: 'signed-out',
+  message: t('You’re signed out. Sign in and try again.'),
+}))
 
 /** A margin for clock error, so that the join request does not reach the server before the meeting has opened. */
 const clockSlackMs = 2_000
@@ -136,7 +139,7 @@ export function createBoardAutoJoiner(
         return justJoinedRefusal()
       }
       const away = store.get().signedOut && sessionEndedCodes.has(code)
-      return away ? signedOut() : { code, message, ...(fields && { fields }) }
+      return away ? signedOutRefusal() : { code, message, ...(fields && { fields }) }
     },
     /** Stores the viewer's own state. If it becomes null, their session or seat ended while they were disconnected. */
     applyMe(me: Me | null): void {

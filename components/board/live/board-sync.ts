@@ -1,6 +1,9 @@
-import { lateTakeawayCommandOf } from '#components/board/takeaway/late-takeaway.ts'
+import { commandForClosedBoard, isTextCommand } from '#components/board/texts/text-commands.ts'
+import { isInOpenField } from '#components/board/texts/text-homes.ts'
+import { createTextKeeper } from '#components/board/texts/text-keeper.ts'
 import { lateVoteRefusalOf } from '#components/board/voting/late-vote.ts'
 import { tabStorage } from '#components/ui/browser-storage.ts'
+import type { BoardCommand } from '#domains/board/model/schema'
 import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 import { createBoardAutoJoiner } from './auto-join.ts'
@@ -9,10 +12,15 @@ import { createBoardFetcher } from './board-fetcher.ts'
 import { isMembersOnlyRefusal } from './board-http-requests.ts'
 import { createBoardStream } from './board-stream.ts'
 import { createDisconnectionTracker } from './changes-while-away.ts'
-import { type CommandOutbox, createCommandOutbox, type PendingCommand, type Refusal } from './command-outbox.ts'
+import {
+  type CommandOutbox,
+  createCommandOutbox,
+  type PendingCommand,
+  type Refusal,
+  type SendResult,
+} from './command-outbox.ts'
 import { createLastSeenBoardStore } from './last-seen-board.ts'
 import type { Lifetime } from './lifetime.ts'
-import { createRefusedTexts } from './refused-texts.ts'
 import { createSavedCommandTracker } from './saved-commands.ts'
 import type { BoardClock } from './server-clock.ts'
 import { type BoardStore, viewerIdsOf } from './store.ts'
@@ -32,34 +40,50 @@ type Options = {
 
 /** Puts together the parts that keep a store in step with the server: the outbox, the stream and requests for the board. */
 export function createBoardSync({ boardId, publicly, pageTime, server, store, clock, lifetime }: Options) {
-  // The parts call each other, so these three functions use parts that are created further down.
+  // The parts call each other, so these functions use parts that are created further down.
   const reconnect = (): void => connection.restart(true)
   const refetchBoard = (): Promise<boolean> => fetcher.refetchBoard()
-  const onSaved = (version: number): void => savedCommands.syncAfterSave(version)
 
   const viewerIds = (): Id[] => viewerIdsOf(store.server().me, store.get().viewer)
   const autoJoiner = createBoardAutoJoiner(server, store, reconnect, clock.now)
-  const refusedTexts = createRefusedTexts(store, server.practice ? null : boardId)
+  const texts = createTextKeeper(store, server.practice ? null : boardId, (own) => outbox.followTexts(own))
 
-  /** Returns whether the command's text was kept. Otherwise the refusal shows at the command's place. */
-  function handleRefusal({ place, command }: PendingCommand, answer: Refusal): boolean {
+  /** A text's id stands for one wording. If the server knows the id, it has the text, though another command brought it. */
+  async function send(command: BoardCommand): Promise<SendResult> {
+    const answer = await server.send(command)
+    const isKnownText = isTextCommand(command) && answer.kind === 'refused' && answer.refusal.code === 'id-reused'
+    return isKnownText ? { kind: 'saved', version: store.server().view.version } : answer
+  }
+
+  function handleSaved(version: number, command: BoardCommand): void {
+    if (isTextCommand(command)) texts.forget(command.id)
+    savedCommands.syncAfterSave(version)
+  }
+
+  function handleRefusal({ place, command }: PendingCommand, answer: Refusal): void {
     const refusal = lateVoteRefusalOf(command, answer) ?? autoJoiner.handleRefusal(answer)
-    const isKept = refusedTexts.keep(command, refusal.message)
-    if (isKept) store.announce(`${t('Not saved')}: ${refusal.message}`)
+    if (isTextCommand(command)) returnText(command, refusal)
     else store.refuse(place, refusal, command)
 
     // Doesn't lead to the sign-in, since the command's text comes back on this page.
     if (isMembersOnlyRefusal(answer)) connection.lockOut()
-    return isKept
+  }
+
+  function returnText(command: BoardCommand, refusal: Refusal): void {
+    texts.markRefused(command.id, refusal)
+
+    const text = store.get().texts.find((other) => other.command.id === command.id)
+    if (text?.field && isInOpenField(store.get(), text)) store.refuse(text.field, refusal, command)
+    else if (text) store.announce(`${t('Not saved')}: ${refusal.message}`)
   }
 
   const outbox: CommandOutbox = createCommandOutbox({
     waitForPaint,
-    send: server.send,
+    send,
     onChange: store.setPending,
-    replacementOf: lateTakeawayCommandOf,
+    replacementOf: (command, { code }) => (code === 'board-closed' ? commandForClosedBoard(command) : null),
     onRefused: handleRefusal,
-    onSaved,
+    onSaved: handleSaved,
     storage: server.practice ? null : tabStorage(),
     // Not translated: a key.
     keys: () => viewerIds().map((who) => `board ${boardId} ${who}`),
@@ -94,7 +118,7 @@ export function createBoardSync({ boardId, publicly, pageTime, server, store, cl
   function start(): () => void {
     lifetime.start()
     store.setPending(outbox.list(), false)
-    const stopFollowingAuthor = refusedTexts.start()
+    const stopKeepingTexts = texts.start()
     frames.flushLeftovers()
     // A practice board restarts on each page load, so there is no last-seen state to remember.
     const stopTrackingSeen = server.practice ? undefined : lastSeenStore.start()
@@ -111,7 +135,7 @@ export function createBoardSync({ boardId, publicly, pageTime, server, store, cl
       stopWatchingWakeAndNetwork()
       stopWatchingPresses()
       stopTrackingSeen?.()
-      stopFollowingAuthor()
+      stopKeepingTexts()
       connection.stop()
       outbox.stop()
     }
@@ -119,7 +143,7 @@ export function createBoardSync({ boardId, publicly, pageTime, server, store, cl
 
   return {
     outbox,
-    refusedTexts,
+    texts,
     autoJoiner,
     reconnect,
     refetchBoard,

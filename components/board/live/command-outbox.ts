@@ -1,5 +1,8 @@
+import { isTextCommand } from '#components/board/texts/text-commands.ts'
+import type { TypedText } from '#components/board/texts/text-storage.ts'
 import type { BoardCommand } from '#domains/board/model/schema'
 import type { Id } from '#domains/board/model/state'
+import { boardPlace } from './places.ts'
 
 /** Why a command was refused. The message is shown to the user. */
 export type Refusal = { code: string; message: string; fields?: Record<string, string[]> }
@@ -15,15 +18,14 @@ export type PendingCommand = {
   version: number | null
 }
 
+/** Texts and other commands are stored apart, so their order is by time. */
+type QueuedCommand = PendingCommand & { queuedAt: number }
+
 /** The result of one send attempt. `again` means retry with the same id, after `afterMs` or the default backoff. */
 export type SendResult =
   { kind: 'saved'; version: number } | { kind: 'refused'; refusal: Refusal } | { kind: 'again'; afterMs: number | null }
 
-/** With `isKept`, the command's text is among the refused texts, so its form needn't keep it. */
-export type Outcome = { ok: true } | { ok: false; refusal: Refusal; isKept?: true }
-
-/** Whether a command's text is saved or kept. If not, it belongs in its field. */
-export const isSavedOrKept = (outcome: Outcome): boolean => outcome.ok || outcome.isKept === true
+export type Outcome = { ok: true } | { ok: false; refusal: Refusal }
 
 export type OutboxOptions = {
   /** Resolves after the next paint, or on `stop`. The outbox waits, so that sending doesn't delay the optimistic update. */
@@ -33,11 +35,10 @@ export type OutboxOptions = {
   onChange(pending: readonly PendingCommand[], stuck: boolean): void
   /** A command with the same id to send instead of a refused one, if there is one. */
   replacementOf?(command: BoardCommand, refusal: Refusal): BoardCommand | null
-  /** Returns whether it has kept the command's text. */
-  onRefused(pending: PendingCommand, refusal: Refusal): boolean
+  onRefused(pending: PendingCommand, refusal: Refusal): void
   /** `version` is the board version that contains the command. */
-  onSaved(version: number): void
-  /** Storage that survives a reload. */
+  onSaved(version: number, command: BoardCommand): void
+  /** Storage that survives a reload. It gets no texts: those come from `followTexts`. */
   storage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> | null
   /** The storage keys for unsent commands. The outbox reads all, and writes the first. Empty until a visitor joins. */
   keys(): readonly string[]
@@ -50,7 +51,7 @@ const maxBackoffMs = 15_000
 /** Sends commands one at a time, in order, and retries each with the same id until it is saved or refused. */
 export function createCommandOutbox(port: OutboxOptions) {
   let storedKeys = port.keys()
-  let pending: PendingCommand[] = restorePendingCommands(port.storage, storedKeys)
+  let pending: QueuedCommand[] = restorePendingCommands(port.storage, storedKeys)
   let running = false
   let stopped = true
   let stopping = new AbortController()
@@ -59,10 +60,10 @@ export function createCommandOutbox(port: OutboxOptions) {
   let wake: (() => void) | null = null
   const waiting = new Map<Id, (outcome: Outcome) => void>()
 
-  function setQueue(next: PendingCommand[]): void {
+  function setQueue(next: QueuedCommand[]): void {
     pending = next
 
-    const unsaved = pending.filter(({ state }) => state !== 'saved')
+    const unsaved = pending.filter(({ command, state }) => state !== 'saved' && !isTextCommand(command))
     const [key, ...others] = port.keys()
     try {
       for (const name of [...storedKeys, ...others])
@@ -92,14 +93,14 @@ export function createCommandOutbox(port: OutboxOptions) {
   function refuse(item: PendingCommand, refusal: Refusal): void {
     setQueue(pending.filter((other) => other.command.id !== item.command.id))
     // The UI element that sent a command before a reload may be gone, so show its error at the top of the board.
-    const isKept = port.onRefused(waiting.has(item.command.id) ? item : { ...item, place: 'board' }, refusal)
-    resolveCommand(item, { ok: false, refusal, ...(isKept && { isKept }) })
+    port.onRefused(waiting.has(item.command.id) ? item : { ...item, place: 'board' }, refusal)
+    resolveCommand(item, { ok: false, refusal })
   }
 
-  async function attemptSend(item: PendingCommand): Promise<void> {
+  async function attemptSend(item: QueuedCommand): Promise<void> {
     await port.waitForPaint(stopping.signal)
-    // The command stays stored, for the next start.
-    if (stopped) return
+    // After a stop, the command stays stored for the next start.
+    if (stopped || !pending.includes(item)) return
 
     setCommandState(item.command.id, 'sending')
     const answer = await port.send(item.command)
@@ -126,7 +127,7 @@ export function createCommandOutbox(port: OutboxOptions) {
     }
 
     setCommandState(item.command.id, 'saved', answer.version)
-    port.onSaved(answer.version)
+    port.onSaved(answer.version, item.command)
     resolveCommand(item, { ok: true })
   }
 
@@ -158,9 +159,27 @@ export function createCommandOutbox(port: OutboxOptions) {
     /** Resolves when the command is saved or refused. */
     add(command: BoardCommand, place: string): Promise<Outcome> {
       const done = new Promise<Outcome>((resolve) => waiting.set(command.id, resolve))
-      setQueue([...pending, { command, place, state: 'waiting', version: null }])
+      setQueue([...pending, { command, place, state: 'waiting', version: null, queuedAt: Date.now() }])
       void drainQueue()
       return done
+    },
+    /** Takes on the sent texts of other tabs and earlier pages, and lets go of those that have left the outbox there. */
+    followTexts(texts: readonly TypedText[]): void {
+      const textOf = ({ command }: PendingCommand) => texts.find((text) => text.command.id === command.id)
+      const left = pending.filter(
+        (item) => isTextCommand(item.command) && item.state !== 'saved' && !textOf(item)?.isSent,
+      )
+      const added = texts.filter((text) => text.isSent && !pending.some((item) => textOf(item) === text))
+      if (left.length + added.length === 0) return
+
+      for (const item of left) {
+        const refusal = textOf(item)?.refusal
+        resolveCommand(item, refusal ? { ok: false, refusal } : { ok: true })
+      }
+
+      const queue = [...pending.filter((item) => !left.includes(item)), ...added.map(queuedCommandOf)]
+      setQueue(queue.toSorted((a, b) => a.queuedAt - b.queuedAt))
+      void drainQueue()
     },
     /** Removes the commands that the server's view already includes at this version. */
     dropConfirmed(version: number): void {
@@ -186,9 +205,13 @@ export function createCommandOutbox(port: OutboxOptions) {
   }
 }
 
-function restorePendingCommands(storage: OutboxOptions['storage'], keys: readonly string[]): PendingCommand[] {
+function queuedCommandOf({ command, field, at }: TypedText): QueuedCommand {
+  return { command, place: field ?? boardPlace, state: 'waiting', version: null, queuedAt: at }
+}
+
+function restorePendingCommands(storage: OutboxOptions['storage'], keys: readonly string[]): QueuedCommand[] {
   try {
-    const items = keys.flatMap((key): PendingCommand[] => JSON.parse(storage?.getItem(key) ?? '[]'))
+    const items = keys.flatMap((key): QueuedCommand[] => JSON.parse(storage?.getItem(key) ?? '[]'))
     return items.map((item) => ({ ...item, state: 'waiting', version: null }))
   } catch {
     return []

@@ -1,4 +1,7 @@
+import { commandToSend, isTextCommand } from '#components/board/texts/text-commands.ts'
+import type { TextKeeper } from '#components/board/texts/text-keeper.ts'
 import type { BoardCommand } from '#domains/board/model/schema'
+import type { Id } from '#domains/board/model/state'
 import { checkCommandInBrowser } from '#domains/board/view/optimistic-updates'
 import { newId } from '#lib/ids'
 import { type AutoJoiner, addsUnnamedTopic, justJoinedRefusal } from './auto-join.ts'
@@ -7,7 +10,6 @@ import type { JoinRequest } from './join-request.ts'
 import type { ManualJoiner } from './manual-join.ts'
 import { phaseAfterPendingCommands } from './phase-after-pending-commands.ts'
 import { boardPlace } from './places.ts'
-import type { RefusedTexts } from './refused-texts.ts'
 import type { BoardClock } from './server-clock.ts'
 import type { BoardStore } from './store.ts'
 
@@ -19,15 +21,18 @@ type Options = {
   store: BoardStore
   clock: BoardClock
   outbox: CommandOutbox
-  refusedTexts: RefusedTexts
+  texts: TextKeeper
   autoJoiner: AutoJoiner
   manualJoiner: ManualJoiner
   joinRequest: JoinRequest
 }
 
+/** For a text that was sent or changed since the press. No page shows it. */
+const movedOn: Outcome = { ok: false, refusal: { code: 'moved-on', message: '' } }
+
 /** Takes a command from a press to the outbox. It is checked first, and waits if the viewer has to join. */
 export function createCommandRunner(options: Options) {
-  const { store, clock, outbox, refusedTexts, autoJoiner, manualJoiner, joinRequest } = options
+  const { store, clock, outbox, texts, autoJoiner, manualJoiner, joinRequest } = options
 
   /** Sends a command and applies it optimistically. `place` is the key of the UI element that shows any error. */
   function run(draft: CommandDraft, place: string): Promise<Outcome> {
@@ -42,14 +47,14 @@ export function createCommandRunner(options: Options) {
 
   function runOrAskToJoin(draft: CommandDraft, place: string): Promise<Outcome> {
     const command = commandOf(draft)
+    // Only a typed text brings its id.
+    if ('id' in draft && !texts.isUnsent(command.id)) return Promise.resolve(movedOn)
+
     const verdict = predictResult(command)
     store.clearRefusal(place)
     // What this command has to say replaces the confirmation of a new topic.
     if (store.get().added && place === boardPlace) store.setAdded(null)
-    if (verdict.ok) {
-      refusedTexts.discard(command)
-      return confirmNewTopic(command, outbox.add(command, place))
-    }
+    if (verdict.ok) return confirmNewTopic(command, enqueue(command, place))
 
     // Also for a member: the page's own `not-admitted` means that the board wants a code or an RSVP, not that they signed out.
     const mustJoin = verdict.failure.code === 'not-admitted' && !store.get().signedOut
@@ -60,6 +65,12 @@ export function createCommandRunner(options: Options) {
 
     store.refuse(place, refused.refusal, command)
     return Promise.resolve(refused)
+  }
+
+  function enqueue(command: BoardCommand, place: string): Promise<Outcome> {
+    const outcome = outbox.add(command, place)
+    if (isTextCommand(command)) texts.markSent(command)
+    return outcome
   }
 
   /** Holds back a topic without a name: appearing together with a new participant would reveal its author. */
@@ -90,6 +101,12 @@ export function createCommandRunner(options: Options) {
 
   return {
     run,
+    /** Runs the command of one of the viewer's `texts`. */
+    sendText(id: Id, place: string): Promise<Outcome> {
+      const { texts: known, view } = store.get()
+      const text = known.find(({ command }) => command.id === id)
+      return text ? run(commandToSend(text.command, view), place) : Promise.resolve(movedOn)
+    },
     /** Whether the board would accept this command now. Used before asking the user to confirm it. */
     wouldAccept: (draft: CommandDraft): boolean => predictResult(commandOf(draft)).ok,
   }

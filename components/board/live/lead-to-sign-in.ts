@@ -8,7 +8,7 @@ export function signInPathOfPage(): string {
   return paths.signIn(location.pathname + location.search + location.hash)
 }
 
-/** Leaves for the sign-in, unless that would lose what someone has typed. */
+/** Leaves for the sign-in, unless someone is in the middle of a text. */
 export function leadToSignInUnlessTyping(): void {
   const fields = [...document.querySelectorAll<HTMLInputElement | HTMLTextAreaElement>(textFields)]
   const hasTyped = fields.some(({ value, readOnly }) => value.trim() !== '' && !readOnly)

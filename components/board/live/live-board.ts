@@ -40,7 +40,7 @@ export function createBoardLive(
   const store = createBoardStore({ view, me, present, inRoom, meeting }, viewer, clock.now, fixedTable)
 
   const sync = createBoardSync({ boardId, publicly, pageTime: now, server, store, clock, lifetime })
-  const { outbox, refusedTexts, autoJoiner, reconnect, refetchBoard, hasReachedServer } = sync
+  const { outbox, texts, autoJoiner, reconnect, refetchBoard, hasReachedServer } = sync
   const joinRequest = createJoinRequest(store)
   const manualJoiner = createManualJoiner({
     server,
@@ -51,7 +51,7 @@ export function createBoardLive(
     refetchBoard,
     hasReachedServer,
   })
-  const runner = createCommandRunner({ store, clock, outbox, refusedTexts, autoJoiner, manualJoiner, joinRequest })
+  const runner = createCommandRunner({ store, clock, outbox, texts, autoJoiner, manualJoiner, joinRequest })
 
   return {
     boardId,
@@ -65,7 +65,8 @@ export function createBoardLive(
     awayAtPageTime: new Set(view.people.map(({ id }) => id).filter((id) => here && !here.includes(id))),
     run: runner.run,
     wouldAccept: runner.wouldAccept,
-    discardRefusedText: refusedTexts.discard,
+    texts,
+    sendText: runner.sendText,
     refreshPresence: sync.refreshPresence,
     joinOnTyping: (): void => void manualJoiner.joinOnTyping(),
     join: manualJoiner.join,

@@ -5,6 +5,7 @@ import {
 import type { AnnouncementKind } from '#components/board/parts/screen-reader-announcer.ts'
 import { lastTimerEndOf } from '#components/board/stage/last-timer-end.ts'
 import { isBeforeMeeting, isMeetingUnderway } from '#components/board/stage/meeting-time.ts'
+import type { TypedText } from '#components/board/texts/text-storage.ts'
 import { deleteAllDrafts } from '#components/ui/form-draft-storage.ts'
 import { checkAdmission } from '#domains/board/decide/people'
 import type { Frames } from '#domains/board/live/server-sent-events'
@@ -31,7 +32,6 @@ import type { MissedLine } from './changes-while-away.ts'
 import type { PendingCommand, Refusal } from './command-outbox.ts'
 import { withoutCountedVotes } from './counted-votes.ts'
 import type { ConnectionState } from './event-stream-connection.ts'
-import { boardPlace } from './places.ts'
 
 /** Who is looking at the board. Members join on their first command or keystroke; visitors must join as guests. */
 export type Viewer = {
@@ -56,9 +56,6 @@ export type Viewer = {
   writesNotes?: boolean
 }
 
-/** A note, topic, takeaway or edit that the server refused. */
-export type RefusedText = { text: string; reason: string; command: BoardCommand }
-
 /** What the page shows: the server's view with pending commands applied, and the state of the connection. */
 export type BoardState = {
   /** The board's data. If the room is split into tables, it is narrowed to the viewer's table. */
@@ -79,8 +76,10 @@ export type BoardState = {
   stuck: boolean
   /** The latest refusal, keyed by the place on the page where it is shown. */
   refusals: Readonly<Record<string, Refusal>>
-  /** Oldest first. */
-  refusedTexts: readonly RefusedText[]
+  /** The viewer's texts that the server doesn't have yet, oldest first. `text-homes.ts` says where each shows. */
+  texts: readonly TypedText[]
+  /** The fields for texts that are on the page. */
+  openFields: readonly string[]
   connectionState: ConnectionState
   /** Number of participants with the board open. */
   present: number
@@ -163,7 +162,8 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     pending: [],
     stuck: false,
     refusals: {},
-    refusedTexts: [],
+    texts: [],
+    openFields: [],
     connectionState: 'connecting',
     present: first.present,
     inRoom: first.inRoom ?? 0,
@@ -305,7 +305,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       viewer = member
       recompute({ viewer, signedOut: false, news: announcement(t('You’re signed in.'), 'own') })
     },
-    /** Handles the end of a session or seat: deletes the drafts, and treats the viewer as a visitor from now on. */
+    /** Handles the end of a session or seat: forgets what the tab remembered, and treats the viewer as a visitor from now on. */
     signOut(): void {
       const { member, seat } = viewer
       if (!member && !seat) return
@@ -370,12 +370,12 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       const { [place]: _gone, ...refusals } = state.refusals
       setState({ refusals })
     },
-    /** Moves an error message to the board's message. Used when the dialog that would show it has closed. */
-    moveRefusalToBoard(place: string): void {
-      const { [place]: refusal, ...refusals } = state.refusals
-      if (refusal) setState({ refusals: { ...refusals, [boardPlace]: refusal } })
+    setTexts: (texts: readonly TypedText[]): void => setState({ texts }),
+    /** Returns a function that closes it. Two forms can have the same field. */
+    openField(field: string): () => void {
+      setState({ openFields: [...state.openFields, field] })
+      return () => setState({ openFields: state.openFields.toSpliced(state.openFields.indexOf(field), 1) })
     },
-    setRefusedTexts: (refusedTexts: readonly RefusedText[]): void => setState({ refusedTexts }),
     setJoinFor: (joinFor: BoardCommand | null): void => setState({ joinFor }),
     setCupInSight: (isCupInSight: boolean): void => setState({ isCupInSight }),
     /** Shows and announces the confirmation for a new topic. Null hides the confirmation. */

@@ -1,6 +1,8 @@
 import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { rememberCallLink, someoneElseSuffix } from '#components/events/remembered-call-link.ts'
+import { deleteAllDeviceTexts } from '#components/ui/device-texts.ts'
+import { mayDeleteDeviceTexts } from '#components/ui/device-texts-keeper.tsx'
 import { deleteAllDrafts } from '#components/ui/form-draft-storage.ts'
 
 /**
@@ -10,10 +12,13 @@ import { deleteAllDrafts } from '#components/ui/form-draft-storage.ts'
 export function useLeaveBoard(place: string, { keepsCall }: { keepsCall: boolean }): () => Promise<void> {
   const { boardId, store } = useBoardLive()
   return async () => {
+    if (!(await mayDeleteDeviceTexts())) return
+
     const outcome = await leaveBoard(boardId)
     if (!outcome.ok) return store.refuse(place, outcome.refusal)
 
     deleteAllDrafts()
+    deleteAllDeviceTexts()
     const { seatCallPath } = store.get().viewer
     if (keepsCall && seatCallPath) rememberCallLink(boardId, seatCallPath + someoneElseSuffix)
 

@@ -8,7 +8,6 @@ import { isOnlooker, mayWriteNotes } from '#components/board/seat/people.ts'
 import { BoardNoteForm } from '#components/board/topics/board-note-form.tsx'
 import { NoteReaders } from '#components/board/topics/note-visibility-hint.tsx'
 import { TopicNoteList } from '#components/board/topics/topic-note-list.tsx'
-import { UnsentNote } from '#components/board/topics/unsent-note.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { t } from '#lib/translation/t'
 import { mayRunDiscussion } from './may-run-discussion.ts'
@@ -42,7 +41,7 @@ export function CurrentTopicNotes(): ReactNode {
         <span className="column-count">{count || null}</span>
         <NoteReaders />
       </div>
-      {mayWrite ? <BoardNoteForm topicId={topic.id} isMain /> : <UnsentNote />}
+      {mayWrite ? <BoardNoteForm topicId={topic.id} isMain /> : null}
       <VoteByKeyboardHint />
       {topic?.status === 'discussed' ? (
         <p className="fact text-muted">{t('On “{title}”', { title: bidiIsolate(topic.title) })}</p>

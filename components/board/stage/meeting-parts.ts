@@ -3,5 +3,4 @@
 export { DiscussionBar } from '#components/board/bar/discussion-bar.tsx'
 export { MeetingAlerts } from '#components/board/call/meeting-alerts.tsx'
 export { BegunAnswer } from '#components/board/takeaway/begun-answer.tsx'
-export { UnsentNote } from '#components/board/topics/unsent-note.tsx'
 export { DiscussionLayout } from './discussion-layout.tsx'

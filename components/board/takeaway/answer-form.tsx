@@ -3,7 +3,6 @@
 import { Pencil } from 'lucide'
 import { type FormEvent, type ReactNode, useId, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { GrowingField } from '#components/board/parts/growing-field.tsx'
 import { RefusalText } from '#components/board/parts/refusal-message.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
@@ -26,9 +25,8 @@ type Props = {
 
 /** The question, and the field for its answer. */
 export function AnswerForm({ topicId, titleId, isInUse, onSend }: Props): ReactNode {
-  const live = useBoardLive()
-  const { setDraft, setFocusedId } = useAnswers()
-  const { field, text, place, tooLong, error, hintId, formProps, fieldProps } = useAnswerField(topicId)
+  const { setFocusedId } = useAnswers()
+  const { field, text, send, error, hintId, formProps, fieldProps } = useAnswerField(topicId)
   const id = useId()
 
   // The button and the hint stay after a blur, or what is below them would move in the middle of a press.
@@ -46,21 +44,19 @@ export function AnswerForm({ topicId, titleId, isInUse, onSend }: Props): ReactN
     setWasFocused(true)
   }
 
-  async function send(event: FormEvent): Promise<void> {
-    event.preventDefault()
-    if (!text.trim()) return field.current?.focus()
-    if (tooLong) return live.store.announce(tooLong)
-
-    setDraft(topicId, '')
+  function handleSent(): void {
     setFocusedId(null)
     onSend?.()
-    const outcome = await live.run({ type: 'add-line', kind: 'takeaway', topicId, text: text.trim() }, place)
-    if (outcome.ok) live.store.announce(t('Note saved.'))
-    else if (!outcome.isKept) setDraft(topicId, text)
+  }
+
+  function handleSubmit(event: FormEvent): void {
+    event.preventDefault()
+    if (text) send(handleSent)
+    else field.current?.focus()
   }
 
   return (
-    <form className="answer-form" {...formProps} onSubmit={(event) => void send(event)}>
+    <form className="answer-form" {...formProps} onSubmit={handleSubmit}>
       <label id={`${id}question`} htmlFor={id} className="answer-question">
         {t('What should we remember?')}
       </label>

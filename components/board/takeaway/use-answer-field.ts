@@ -1,34 +1,57 @@
 import { type FocusEvent, type RefObject, useEffectEvent, useId, useLayoutEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { answerField } from '#components/board/live/places.ts'
 import { focusAtEnd } from '#components/board/parts/focus-fields.ts'
 import { tooLongText } from '#components/board/parts/too-long.ts'
+import type { TextDraft } from '#components/board/texts/text-commands.ts'
+import { textOfField } from '#components/board/texts/text-homes.ts'
+import { useTextField } from '#components/board/texts/use-text-field.ts'
 import type { Id } from '#domains/board/model/state'
 import { TEXT_LIMITS } from '#domains/board/model/text-limits'
-import { answerKey, useAnswers } from './answers-context.tsx'
-import { refusedAnswerOf } from './refused-answer.ts'
+import { t } from '#lib/translation/t'
+import { useAnswers } from './answers-context.tsx'
+import { wholeHour } from './topics-to-ask-about.ts'
 
 type Field = RefObject<HTMLTextAreaElement | null>
 
-/** Connects a form and its `GrowingField` to the draft of an answer. */
+export function useTypedAnswer(questionId: Id): string {
+  return useBoard((state) => {
+    const command = textOfField(state, answerField(questionId))?.command
+    return command && 'text' in command ? command.text : ''
+  })
+}
+
+/** Connects a form and its `GrowingField` to the viewer's answer to a question. */
 export function useAnswerField(questionId: Id) {
-  const { store, boardId } = useBoardLive()
-  const { drafts, setDraft, setFocusedId } = useAnswers()
+  const { store } = useBoardLive()
+  const { setFocusedId } = useAnswers()
   const field = useRef<HTMLTextAreaElement>(null)
   const hintId = useId()
-  useDraftInField(field, questionId)
+
+  const place = answerField(questionId)
+  const home = useTextField({
+    field: place,
+    read: () => commandOfAnswer(questionId, field.current?.value ?? ''),
+    show(command) {
+      if (field.current) field.current.value = command && 'text' in command ? command.text : ''
+    },
+  })
   useHandOverFocus(field, questionId)
 
-  const text = drafts[questionId] ?? ''
-  const place = answerKey(boardId, questionId)
+  const text = useTypedAnswer(questionId)
   const tooLong = tooLongText(text, TEXT_LIMITS.note)
   const refusal = useBoard(({ refusals }) => refusals[place]?.message)
-  const refused = useBoard((state) => refusedAnswerOf(state, questionId, text))
-  const error = tooLong ?? refusal ?? refused?.reason
+  const error = tooLong ?? refusal
 
   function onInput(): void {
-    setDraft(questionId, field.current?.value ?? '')
+    home.write()
     setFocusedId(questionId)
-    store.clearRefusal(place)
+  }
+
+  /** `onSent` is called once the answer has left the field. */
+  function send(onSent: () => void): void {
+    if (tooLong) store.announce(tooLong)
+    else home.send({ onSent, onSaved: () => store.announce(t('Note saved.')) })
   }
 
   // While another window is in front, the field is still this page's active element.
@@ -45,23 +68,13 @@ export function useAnswerField(questionId: Id) {
     'aria-describedby': hintId,
     onFocus: () => setFocusedId(questionId),
   }
-  return { field, text, place, tooLong, error, hintId, formProps, fieldProps }
+  return { field, text, send, error, hintId, formProps, fieldProps }
 }
 
-/** Shows the draft in the field. Text that was typed before the scripts started becomes the draft. */
-function useDraftInField(field: Field, questionId: Id): void {
-  const { drafts, setDraft } = useAnswers()
-  const text = drafts[questionId]
+function commandOfAnswer(questionId: Id, text: string): TextDraft {
+  if (questionId === wholeHour) return { type: 'set-takeaway', text }
 
-  const showDraft = useEffectEvent((input: HTMLTextAreaElement, draft: string | undefined) => {
-    if (input.value === (draft ?? '')) return
-
-    if (draft === undefined) setDraft(questionId, input.value)
-    else input.value = draft
-  })
-  useLayoutEffect(() => {
-    if (field.current) showDraft(field.current, text)
-  }, [field, text])
+  return { type: 'add-line', kind: 'takeaway', topicId: questionId, text }
 }
 
 /** Gives a new field the focus if it replaces one of the same question that had it, as when the board closes. */

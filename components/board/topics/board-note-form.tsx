@@ -1,17 +1,15 @@
 'use client'
 
 import { Pencil } from 'lucide'
-import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
+import { type FormEvent, type ReactNode, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { isSavedOrKept } from '#components/board/live/command-outbox.ts'
-import type { CommandDraft } from '#components/board/live/live-board.ts'
-import { linePlace } from '#components/board/live/places.ts'
-import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
+import { cardNoteField, mainNoteField, noteEditField } from '#components/board/live/places.ts'
 import { GrowingField } from '#components/board/parts/growing-field.tsx'
-import { normalizeNoteInput } from '#components/board/parts/labels-and-formatting.ts'
 import { RefusalText } from '#components/board/parts/refusal-message.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { tooLongText } from '#components/board/parts/too-long.ts'
+import type { TextDraft } from '#components/board/texts/text-commands.ts'
+import { useTextField } from '#components/board/texts/use-text-field.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id, LineKind } from '#domains/board/model/state'
@@ -24,7 +22,6 @@ import { NoteKindSelect, NoteTopicSelect } from './note-selects.tsx'
 import { NoteVisibilityHint } from './note-visibility-hint.tsx'
 import { readActionOwnerAndDueDate } from './read-action-owner-and-due.ts'
 import { SavedElsewhere } from './saved-elsewhere.tsx'
-import { type LineDraft, noteDraftName, useNoteDraft } from './use-note-draft.ts'
 
 type Props = {
   topicId: Id
@@ -32,79 +29,63 @@ type Props = {
   line?: LineView
   /** For the board's main note field, which stays while topics change, and can also write to the previous topic. */
   isMain?: boolean
+  /** Called when an edit has left the form. */
   onDone?: () => void
 }
 
-const emptyDraft: LineDraft = { kind: 'note', text: '' }
+/** A note as its form has it. It stays with the topic on which it was begun. */
+type NoteDraft = { kind: LineKind; text: string; topicId?: Id; ownerId?: Id | null; due?: string | null }
 
-/** Adds a note, or edits `line`. Calls `onDone` once it is saved, or among the refused texts. */
+const emptyDraft: NoteDraft = { kind: 'note', text: '' }
+
+/** Adds a note, or edits `line`. */
 export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props): ReactNode {
-  const { run, store, boardId } = useBoardLive()
+  const { store } = useBoardLive()
   const input = useRef<HTMLTextAreaElement>(null)
-  const [draft, setDraft] = useState<LineDraft>(line ?? emptyDraft)
+  const [draft, setDraft] = useState<NoteDraft>(line ?? emptyDraft)
   const [wasFocused, setFocused] = useState(false)
   const [savedTo, setSavedTo] = useState<{ topicId: Id; shownId: Id } | null>(null)
   const hintId = useId()
 
-  const restoreIfEmpty = useCallback((stored: LineDraft) => {
-    if (input.current?.value !== '') return
+  const targetId = (draft.text && draft.topicId) || topicId
+  const target = useBoard(({ index }) => index.topics.get(targetId))
+  const read = (): NoteDraft & { topicId: Id } => readBoardNoteForm(input.current?.form ?? undefined, targetId)
 
-    input.current.value = stored.text
-    setDraft(stored)
-  }, [])
-  const draftName = noteDraftName(isMain ? boardId : topicId)
-  const storeDraft = useNoteDraft(line ? null : draftName, restoreIfEmpty)
+  const place = fieldOf(topicId, line, isMain)
+  const field = useTextField({
+    field: place,
+    prefilled: line && commandOfNote(line, line),
+    read: () => commandOfNote(read(), line),
+    show(command) {
+      const shown = command && 'kind' in command ? command : (line ?? emptyDraft)
+      if (input.current) input.current.value = shown.text
+      setDraft(shown)
+    },
+  })
 
-  // Text may have been typed before the scripts started.
-  useEffect(() => setDraft((known) => ({ ...known, text: input.current?.value ?? '' })), [])
-
-  // A note stays with the topic on which it was begun.
-  const target = useBoard(({ index }) => index.topics.get(draft.topicId ?? '') ?? index.topics.get(topicId))
-  const targetId = target?.id ?? topicId
-
-  const place = line ? linePlace(line.id) : draftName
-  const busy = useIsCommandPending(place) && line !== undefined
   const refusal = useBoard(({ refusals }) => refusals[place]?.message)
   const error = tooLongText(draft.text, TEXT_LIMITS.note) ?? refusal
 
-  function save(next: LineDraft): void {
-    setDraft(next)
-    storeDraft(next)
+  function handleInput(): void {
+    setDraft(read())
+    field.write()
   }
 
-  function handleInput({ currentTarget }: FormEvent<HTMLFormElement>): void {
-    const typed = readBoardNoteForm(currentTarget, targetId)
-    const { topicId: _chosen, ...withoutTopic } = typed
-    save(typed.text ? typed : withoutTopic)
-    store.clearRefusal(place)
+  function handleSaved(savedTopicId: Id): void {
+    store.announce(t('Note saved.'))
+    setSavedTo({ topicId: savedTopicId, shownId: topicId })
   }
 
-  async function send(event: FormEvent<HTMLFormElement>): Promise<void> {
+  function send(event: FormEvent): void {
     event.preventDefault()
-    const typed = readBoardNoteForm(event.currentTarget, targetId)
-    const field = input.current
+    const typed = read()
     // The Add button disappears with the text, and the next keys must not become shortcuts.
-    field?.focus()
-    if (!field || !typed.text.trim()) return
+    input.current?.focus()
+    if (!typed.text.trim()) return
 
     const problem = problemOf(typed)
-    if (problem) return store.refuse(place, { code: 'invalid', message: problem })
-
-    if (!line) {
-      field.value = ''
-      save(emptyDraft)
-    }
-
-    const outcome = await run(noteCommandOf(typed, line), place)
-    if (outcome.ok) {
-      store.announce(t('Note saved.'))
-      setSavedTo({ topicId: typed.topicId, shownId: topicId })
-    }
-    if (isSavedOrKept(outcome)) return onDone?.()
-
-    if (!field.isConnected) store.moveRefusalToBoard(place)
-    if (field.value === '') storeDraft(typed)
-    restoreIfEmpty(typed)
+    if (problem) store.refuse(place, { code: 'invalid', message: problem })
+    else field.send({ onSent: onDone, onSaved: () => handleSaved(typed.topicId) })
   }
 
   const isInUse = line !== undefined || draft.text !== ''
@@ -114,7 +95,7 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
       onFocus={() => setFocused(true)}
       noValidate
       onInput={handleInput}
-      onSubmit={(event) => void send(event)}
+      onSubmit={send}
     >
       <div className="line-field">
         <GrowingField
@@ -135,8 +116,10 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
         <>
           {isMain ? <NoteTopicSelect chosenId={targetId} /> : null}
           <NoteKindSelect kind={draft.kind} />
-          {draft.kind === 'action' ? <OwnerAndDueDateFields ownerId={draft.ownerId} due={draft.due} /> : null}
-          <SendButton variant="secondary" busy={busy}>
+          {draft.kind === 'action' ? (
+            <OwnerAndDueDateFields ownerId={draft.ownerId ?? undefined} due={draft.due ?? undefined} />
+          ) : null}
+          <SendButton variant="secondary" busy={false}>
             {line ? t('Save') : t('Add')}
           </SendButton>
         </>
@@ -149,28 +132,32 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
   )
 }
 
-type TypedNote = LineDraft & { topicId: Id }
+function fieldOf(topicId: Id, line: LineView | undefined, isMain: boolean): string {
+  if (line) return noteEditField(line.id)
+  return isMain ? mainNoteField : cardNoteField(topicId)
+}
 
-function readBoardNoteForm(form: HTMLFormElement, topicId: Id): TypedNote {
+function readBoardNoteForm(form: HTMLFormElement | undefined, topicId: Id): NoteDraft & { topicId: Id } {
   const data = new FormData(form)
+  const kind = (data.get('kind') ?? 'note') as LineKind
   return {
     topicId: String(data.get('topicId') ?? topicId),
-    kind: (data.get('kind') ?? 'note') as LineKind,
-    text: String(data.get('text')),
-    ...readActionOwnerAndDueDate(data),
+    kind,
+    text: String(data.get('text') ?? ''),
+    ...(kind === 'action' && readActionOwnerAndDueDate(data)),
   }
 }
 
-function problemOf({ kind, text }: LineDraft): string | null {
+function problemOf({ kind, text }: NoteDraft): string | null {
   if (kind === 'link' && findUrls(text).length === 0) return missingUrlMessage()
 
   return tooLongText(text, TEXT_LIMITS.note)
 }
 
-function noteCommandOf({ topicId, kind, text, ...assignment }: TypedNote, line: LineView | undefined): CommandDraft {
-  const content = { ...normalizeNoteInput(kind, text), ...assignment }
-  if (!line) return { type: 'add-line', topicId, ...content }
-
+function commandOfNote(note: NoteDraft & { topicId: Id }, line: LineView | undefined): TextDraft {
   // An emptied field must be sent as null, since an edit keeps what it leaves out.
-  return { type: 'edit-line', lineId: line.id, ownerId: null, due: null, ...content }
+  const { topicId, kind, text, ownerId = null, due = null } = note
+  if (line) return { type: 'edit-line', lineId: line.id, kind, text, ownerId, due }
+
+  return { type: 'add-line', topicId, kind, text, ...(ownerId && { ownerId }), ...(due && { due }) }
 }

@@ -1,10 +1,8 @@
 'use client'
 
-import { type FormEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
-import { hasSameJson } from '#components/board/live/board-lookup-maps.ts'
+import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { isSavedOrKept, type Refusal } from '#components/board/live/command-outbox.ts'
-import type { CommandDraft } from '#components/board/live/live-board.ts'
+import type { Refusal } from '#components/board/live/command-outbox.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { GrowingField } from '#components/board/parts/growing-field.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
@@ -35,16 +33,22 @@ type Props = {
   close?: () => void
 }
 
-/** Proposes a topic, or edits one. Drafts survive a reload. */
-export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWriting, close }: Props): ReactNode {
-  const { run, store, practice, joinOnTyping } = useBoardLive()
-  const [first] = useState(() => ({ ...emptyTopicDraft, title: idea, ...store.get().index.topics.get(topicId ?? '') }))
-  const { draft, isBegun, fields, read, fill, saveTyped } = useTopicDraft(first, !topicId)
-  const [offersPopular, offerPopular] = useState(false)
-  const unanswered = useRef<CommandDraft | null>(null)
+/** Edits a topic, as long as it is on the board. */
+export function EditTopicForm(props: Pick<Props, 'onlyTitle' | 'close'> & { topicId: Id }): ReactNode {
+  const isOnTheBoard = useBoard(({ index }) => index.topics.has(props.topicId))
+  return isOnTheBoard ? <TopicForm scope="dialog" {...props} /> : <p>{t('This is no longer on the board.')}</p>
+}
 
-  // Not translated: a key.
-  const place = topicId ? `edit ${topicId}` : `propose ${scope}`
+/** Proposes a topic, or edits one. */
+export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWriting, close }: Props): ReactNode {
+  const { store, practice, joinOnTyping } = useBoardLive()
+  const [first] = useState(() => {
+    const { title = idea, details = '' } = store.get().index.topics.get(topicId ?? '') ?? {}
+    return { ...emptyTopicDraft, title, details }
+  })
+  const { draft, isBegun, place, field, inputs, read, fill } = useTopicDraft(first, { topicId, onlyTitle })
+  const [offersPopular, offerPopular] = useState(false)
+
   const busy = useIsCommandPending(place)
   const errors = errorsOf(
     draft,
@@ -55,53 +59,53 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
   const isWriting = busy || isBegun
   useEffect(() => onWriting?.(isWriting), [isWriting, onWriting])
 
-  async function send(typed: TopicDraft): Promise<void> {
-    // A second press finds the field empty, or still with the text that is on its way.
-    const command = topicCommandOf(typed, topicId, onlyTitle)
-    if ((busy && !typed.title.trim()) || hasSameJson(command, unanswered.current)) return
+  function send(): void {
+    const typed = read()
+    // A second press finds the field empty.
+    if (busy && !typed.title.trim()) return
 
     const problem = problemOf(typed)
     if (problem) {
       store.refuse(place, { code: 'invalid', message: problem.message, fields: { [problem.field]: [problem.message] } })
-      return fields[problem.field].current?.focus()
+      inputs[problem.field].current?.focus()
+      return
     }
 
-    // A visitor's text stays in the field while they are asked for their name.
-    const clearsAtOnce = !topicId && store.get().me !== null
-    const sent = run(command, place)
-    unanswered.current = command
     offerPopular(false)
-    fill(clearsAtOnce ? emptyTopicDraft : typed)
+    // An idea that came with the page is proposed as it is.
+    if (!topicId) field.keepPrefilled()
+    field.send(topicId ? { onSent: close } : { onSaved: closeUnlessWriting })
+  }
 
-    const outcome = await sent
-    unanswered.current = null
-    if (isSavedOrKept(outcome)) return clearsAtOnce ? close?.() : discard()
+  function closeUnlessWriting(): void {
+    if (read().title === '') close?.()
+  }
 
-    if (!fields.title.current) store.moveRefusalToBoard(place)
-    // Put the text back, unless something new has been typed already.
-    if (read().title === '') fill(typed)
+  function proposePopular(title: string): void {
+    fill({ ...read(), title })
+    field.write()
+    send()
   }
 
   function discard(): void {
-    fill(emptyTopicDraft)
+    field.discard()
     offerPopular(false)
     close?.()
   }
 
   function startOver(): void {
-    fields.title.current?.focus()
+    inputs.title.current?.focus()
     discard()
   }
 
   function handleInput(): void {
-    saveTyped()
-    store.clearRefusal(place)
+    field.write()
     if (!topicId) joinOnTyping()
   }
 
   function handleSubmit(event: FormEvent): void {
     event.preventDefault()
-    void send(read())
+    send()
   }
 
   // Above the topics, the line waits for the first letter: a phone's first screen has no room for it.
@@ -132,7 +136,7 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
           <GrowingField
             {...control}
             aria-describedby={cx(control['aria-describedby'], !practice && readersId) || undefined}
-            ref={fields.title}
+            ref={inputs.title}
             text={draft.title}
             defaultValue={first.title}
             placeholder={t('A question, or a problem')}
@@ -146,13 +150,13 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
       {onlyTitle ? null : (
         <div className="topic-options">
           <TopicDetailsField
-            ref={fields.details}
+            ref={inputs.details}
             scope={scope}
             defaultValue={first.details}
             errors={errors.details}
             isFolded={scope === 'page' && !draft.details}
           />
-          {topicId ? null : <AnonymousCheckbox ref={fields.anonymous} scope={scope} isChecked={draft.anonymous} />}
+          {topicId ? null : <AnonymousCheckbox ref={inputs.anonymous} scope={scope} isChecked={draft.anonymous} />}
         </div>
       )}
       <p id={readersId} hidden={!showsReaders} className="readers-hint col-span-full">
@@ -170,9 +174,7 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
         // Safari doesn't focus a pressed button. Without `tabIndex`, the focus would leave the form, which hides this.
         <div className="topic-suggestions" tabIndex={-1}>
           <SimilarToTyped typed={draft.title} onVoted={startOver} onLeave={close} />
-          {offersPopular && draft.title.trim() === '' ? (
-            <PopularTopicSuggestions onPropose={(title) => void send({ ...read(), title })} />
-          ) : null}
+          {offersPopular && draft.title.trim() === '' ? <PopularTopicSuggestions onPropose={proposePopular} /> : null}
         </div>
       )}
     </form>
@@ -184,13 +186,6 @@ type SimilarProps = { typed: string; onVoted: () => void; onLeave: (() => void) 
 function SimilarToTyped({ typed, ...callbacks }: SimilarProps): ReactNode {
   const found = useSimilarTopics(typed)
   return found.components ? <found.components.SimilarTopics found={found} {...callbacks} /> : null
-}
-
-function topicCommandOf(draft: TopicDraft, topicId: Id | undefined, onlyTitle: boolean): CommandDraft {
-  const text = { title: draft.title.trim().replaceAll('\n', ' '), details: draft.details.trim() }
-  if (topicId) return { type: 'edit-topic', topicId, ...text, ...(onlyTitle && { onlyTitle }) }
-
-  return { type: 'propose', ...text, ...(draft.anonymous && { anonymous: true as const }) }
 }
 
 type TextField = 'title' | 'details'

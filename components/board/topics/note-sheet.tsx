@@ -1,7 +1,7 @@
 'use client'
 
 import { Pencil, Trash2 } from 'lucide'
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
@@ -55,9 +55,10 @@ export function NoteSheet({ lineId }: { lineId: Id }): ReactNode {
 }
 
 export function EditNoteForm({ lineId, close }: { lineId: Id; close: () => void }): ReactNode {
-  // The note as it was, so that the form keeps its text if someone removes the note.
-  const [line] = useState(useNote(lineId))
-  return line && <BoardNoteForm topicId={line.topicId} line={line} onDone={close} />
+  const line = useNote(lineId)
+  if (!line) return <p>{t('This is no longer on the board.')}</p>
+
+  return <BoardNoteForm topicId={line.topicId} line={line} onDone={close} />
 }
 
 function RemoveNoteItem({ line, mine }: { line: LineView; mine: boolean }): ReactNode {

@@ -42,6 +42,7 @@ export function TopicDetailsField({ isFolded, ...field }: DetailsProps): ReactNo
           label={t('Details')}
           hint={t('You can use Markdown.')}
           optional
+          autoComplete="off"
           rows={2}
           className="topic-details-input"
           onFocus={() => setOpened(true)}

@@ -1,62 +1,60 @@
 'use client'
 
-import { useCallback, useEffect, useRef, useState } from 'react'
-import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import { checkedDraftValue, useDraft } from '#components/board/parts/use-draft.ts'
+import { useRef, useState } from 'react'
+import { newTopicField, topicEditField } from '#components/board/live/places.ts'
+import type { TextDraft } from '#components/board/texts/text-commands.ts'
+import { useTextField } from '#components/board/texts/use-text-field.ts'
+import type { Id } from '#domains/board/model/state'
 
 export type TopicDraft = { title: string; details: string; anonymous: boolean }
 
 export const emptyTopicDraft: TopicDraft = { title: '', details: '', anonymous: false }
 
-/**
- * Keeps the fields of a topic's form, its `draft` and this tab's storage alike. The fields are uncontrolled, so that
- * what was typed before the scripts started stays. `isStored` is false when a topic is edited.
- */
-export function useTopicDraft(first: TopicDraft, isStored: boolean) {
-  const { boardId } = useBoardLive()
+/** `topicId` is the topic to edit. With `onlyTitle`, it keeps its details. */
+type Purpose = { topicId: Id | undefined; onlyTitle: boolean }
+
+/** Keeps the fields of a topic's form, its `draft` and its typed text alike. */
+export function useTopicDraft(first: TopicDraft, purpose: Purpose) {
   const [draft, setDraft] = useState(first)
   const [wasEdited, setEdited] = useState(false)
   const title = useRef<HTMLTextAreaElement>(null)
   const details = useRef<HTMLTextAreaElement>(null)
   const anonymous = useRef<HTMLInputElement>(null)
 
-  // Not translated: a storage key.
-  const nameOf = (field: string) => (isStored ? `topic ${boardId} ${field}` : null)
-  const storeTitle = useDraft(nameOf('title'), title)
-  const storeDetails = useDraft(nameOf('details'), details)
-  const storeAnonymous = useDraft(nameOf('anonymous'), anonymous)
-
-  const read = useCallback(
-    (): TopicDraft => ({
-      title: title.current?.value ?? '',
-      details: details.current?.value ?? '',
-      anonymous: anonymous.current?.checked ?? false,
-    }),
-    [],
-  )
-  // Runs after the stored draft was restored above.
-  useEffect(() => setDraft(read()), [read])
-
-  function save(next: TopicDraft): void {
-    setDraft(next)
-    storeTitle(next.title)
-    storeDetails(next.details)
-    storeAnonymous(next.anonymous ? checkedDraftValue : '')
-  }
+  const read = (): TopicDraft => ({
+    title: title.current?.value ?? '',
+    details: details.current?.value ?? '',
+    anonymous: anonymous.current?.checked ?? false,
+  })
 
   function fill(next: TopicDraft): void {
     if (title.current) title.current.value = next.title
     if (details.current) details.current.value = next.details
     if (anonymous.current) anonymous.current.checked = next.anonymous
-    save(next)
+    setDraft(next)
     setEdited(false)
   }
 
-  function saveTyped(): void {
-    save(read())
+  const place = purpose.topicId ? topicEditField(purpose.topicId) : newTopicField
+  const field = useTextField({
+    field: place,
+    prefilled: commandOfTopic(first, purpose),
+    read: () => commandOfTopic(read(), purpose),
+    show: (command) => fill({ ...(purpose.topicId ? first : emptyTopicDraft), ...command }),
+  })
+
+  function write(): void {
+    setDraft(read())
     setEdited(true)
+    field.write()
   }
 
   const isBegun = wasEdited || draft.title !== '' || draft.details !== ''
-  return { draft, isBegun, fields: { title, details, anonymous }, read, fill, saveTyped }
+  return { draft, isBegun, place, field: { ...field, write }, inputs: { title, details, anonymous }, read, fill }
+}
+
+function commandOfTopic({ title, details, anonymous }: TopicDraft, { topicId, onlyTitle }: Purpose): TextDraft {
+  if (!topicId) return { type: 'propose', title, details, ...(anonymous && { anonymous }) }
+
+  return { type: 'edit-topic', topicId, title, ...(onlyTitle ? { details: '', onlyTitle } : { details }) }
 }

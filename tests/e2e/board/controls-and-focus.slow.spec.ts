@@ -422,7 +422,7 @@ test('a command shows that it waits, and a second press does no harm', async ({ 
   expect(commands).toEqual(['propose', 'park-topic', 'extend-timebox', 'extend-timebox', 'next-topic', 'set-phase'])
 })
 
-test('a note that wasn’t sent in a rehearsal is gone after Start over', async ({ page, board }) => {
+test('a note that wasn’t sent in a rehearsal leaves its field at Start over', async ({ page, board }) => {
   await postponeMeeting(board.id)
   await board.discuss()
   await board.open('guest')
@@ -436,6 +436,8 @@ test('a note that wasn’t sent in a rehearsal is gone after Start over', async 
 
   await expect(page.locator('.stage-note')).toContainText(/^Discussing now\s*Naps/)
   await expect(field).toHaveValue('')
+  await expect(notSaved(page)).toContainText(/Never sent.*before the board started over/)
+  await expect(notSaved(page).getByRole('button')).toHaveText(['Copy', 'Discard'])
 })
 
 /** Pastes and sends a text that is over the field's limit. */
@@ -665,13 +667,10 @@ test('an answer that is left empty gives way, and one that is on its way outlast
     const json = { code: 'invalid', title: 'That didn’t work.' }
     await page.route('**/commands', (route) => route.fulfill({ status: 422, json }), { times: 1 })
     await button(page, 'Add').click()
-    await expect(takeawayNote(page).locator('.refusal')).toBeVisible()
-    await expect(wholeHour).toHaveValue('A good hour')
-    await expect(notSaved(page)).toBeHidden()
+    await expect(notSaved(page)).toContainText(/A good hour.*That didn’t work\./)
 
     await page.reload()
     await expect(wholeHour).toHaveValue('A good hour')
-    await expect(takeawayNote(page).locator('.refusal')).toHaveText('That didn’t work.')
     await expect(notSaved(page)).toBeHidden()
   })
 
@@ -679,7 +678,7 @@ test('an answer that is left empty gives way, and one that is on its way outlast
     const commands = recordCommands(page)
     await button(page, 'Add').dblclick()
     await page.getByRole('button', { name: /^One sentence on “.Tea/ }).click()
-    expect(await board.saved()).toMatchObject({ closing: [{ text: 'A good hour' }] })
+    await expect.poll(board.saved).toMatchObject({ closing: [{ text: 'A good hour' }] })
     expect(commands).toEqual(['set-takeaway'])
     await expect(notSaved(page)).toBeHidden()
   })
@@ -697,15 +696,15 @@ test('every text that the server refuses comes back, once', async ({ page, board
   const json = { code: 'invalid', title: 'That didn’t work.' }
   const refuseNext = () => page.route('**/commands', (route) => route.fulfill({ status: 422, json }), { times: 1 })
 
-  await test.step('a topic is sent again as it was', async () => {
+  await test.step('a topic returns to its field as it was', async () => {
     await refuseNext()
     await topicField(page).fill('Biscuits')
     await page.getByLabel('Post anonymously').check()
     await topicField(page).press('Enter')
-    await expect(texts).toHaveText([/Biscuits.*That didn’t work\./])
-    await expect(topicField(page)).toHaveValue('')
+    await expect(page.locator('.topic-form .field-error')).toHaveText('That didn’t work.')
+    await expect(topicField(page)).toHaveValue('Biscuits')
 
-    await button(page, 'Try again').click()
+    await topicField(page).press('Enter')
     await expect(page.getByText('Your topic, anonymous')).toBeVisible()
     await expect(notSaved(page)).toBeHidden()
   })
@@ -722,7 +721,10 @@ test('every text that the server refuses comes back, once', async ({ page, board
     await button(page, 'Save').click()
     await expect(page.getByRole('dialog')).toBeHidden()
     await expectInSight(texts.getByText('Black, with milk'))
-    await button(page, 'Discard').click()
+
+    await untilSaved(page, () => button(page, 'Try again').click())
+    await expect(page.locator('.line')).toContainText(['Black, with milk'])
+    await expect(notSaved(page)).toBeHidden()
   })
 
   await test.step('notes that were on their way at the closing stay after a reload', async () => {
@@ -775,13 +777,11 @@ test('a note that the closing interrupted can become the takeaway', async ({ pag
   await page.getByLabel('Add a note to Tea').fill('Green w')
   await board.setPhase('closed')
 
-  const interrupted = page.getByRole('textbox', { name: 'Takeaway', exact: true })
-  await expect(interrupted).toBeFocused()
-  await expect(page.getByRole('textbox')).toHaveCount(1)
-  await page.keyboard.type('ins')
-  await button(page, 'Post as my takeaway').click()
-  await expect(button(page, 'Discard')).toBeHidden()
-  expect((await board.saved()).closing).toMatchObject([{ text: 'Green wins' }])
+  await expect(notSaved(page)).toContainText('Green w')
+  await button(page, 'Use as my takeaway').click()
+  await expect(notSaved(page)).toBeHidden()
+  await page.keyboard.type('ins\n')
+  await expect.poll(board.saved).toMatchObject({ closing: [{ text: 'Green wins' }] })
   await expect(answerField(page)).toHaveAccessibleName(/Tea$/)
 })
 

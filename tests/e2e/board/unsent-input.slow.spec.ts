@@ -4,7 +4,7 @@ import { bottomBar } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
 import { aMeeting, siteDatabase } from '#tests/support/database/dump'
 import { rowsOf } from '#tests/support/database/rows'
-import { signInAs, signInByApi } from '#tests/support/sites/site'
+import { freshAddress, signInAs, signInByApi, signInByMail } from '#tests/support/sites/site'
 
 // Unsent input is kept during reloads and network outages.
 
@@ -144,6 +144,47 @@ test('votes and text from an outage are sent when the network returns', async ({
   await expect(page.getByText('Sent from a tunnel')).toHaveCount(1)
   await expect(title).toHaveValue('Half a th')
   await moderator.dispose()
+})
+
+test('texts outlast their tab, are saved once by two tabs, and are deleted on signing out, after asking', async ({
+  page,
+  context,
+}) => {
+  await signInByMail(page.request, freshAddress('tia'), 'Tia')
+  const { id, slug } = await aMeeting('Kept on the device')
+  const fieldOf = (tab: Page) => tab.getByLabel('What should we talk about?')
+  const saved = async () => (await (await context.request.get(`/api/boards/${id}`)).json()).topics
+
+  await page.goto(`/events/${slug}/board`)
+  await context.route('**/commands', (route) => route.abort())
+  await fieldOf(page).fill('Sent from a tunnel')
+  await fieldOf(page).press('Enter')
+  await fieldOf(page).fill('Half a th')
+  await page.close()
+
+  const [first, second] = [await context.newPage(), await context.newPage()]
+  for (const tab of [first, second]) {
+    await tab.goto(`/events/${slug}/board`)
+    await expect(fieldOf(tab)).toHaveValue('Half a th')
+    await expect(tab.getByText('Offline: 1 change waiting').first()).toBeVisible()
+  }
+  await context.unroute('**/commands')
+  for (const tab of [first, second]) await expect(tab.locator('.connection.on')).toBeVisible({ timeout: 30_000 })
+  expect(await saved()).toMatchObject([{ title: 'Sent from a tunnel' }])
+
+  await first.goto('/settings')
+  async function signOutAnd(answer: string): Promise<void> {
+    await first.locator('.account summary').click()
+    await first.getByRole('menuitem', { name: 'Sign out' }).click()
+    await first.getByRole('alertdialog', { name: 'Delete unsaved text?' }).getByRole('button', { name: answer }).click()
+  }
+  await signOutAnd('Cancel')
+  await expect(fieldOf(second)).toHaveValue('Half a th')
+
+  await signOutAnd('Delete and leave')
+  await expect(first.getByRole('link', { name: 'Sign in' }).first()).toBeVisible()
+  await expect(fieldOf(second)).toHaveValue('')
+  expect(await first.evaluate(() => JSON.stringify(localStorage))).not.toContain('Half')
 })
 
 test("a member's first topic survives an outage, and they join before posting anonymously", async ({ page }) => {

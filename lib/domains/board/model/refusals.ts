@@ -84,6 +84,7 @@ export const refusalMessages = perLanguage(
       'not-finished': ['conflict', t('This topic isn’t marked as discussed.')],
       'has-notes': ['conflict', t('Others have added notes to this topic, so you can’t withdraw it.')],
       'nothing-to-start-over': ['conflict', t('The discussion hasn’t started, so there’s no need to start over.')],
+      'started-over': ['conflict', t('You wrote this before the board started over.')],
       'too-late-to-start-over': ['conflict', t('It’s too late to start over. People may already be meeting.')],
       'notes-published': ['conflict', t('The notes are published. An organizer needs to unpublish them first.')],
       'not-closed': ['conflict', t('You can do that once the board is closed.')],

@@ -88,6 +88,14 @@ const assigned = {
   ownerId: id.nullable().exactOptional().describe('Only for actions: the participant who does it.'),
   due: dueDate.nullable().exactOptional().describe('Only for actions: the due date.'),
 }
+const sinceStartOver = {
+  startOverId: id
+    .nullable()
+    .exactOptional()
+    .describe(
+      'The last `start-over` in `acts` when the text was written, or null for none. After another one, it is refused with `started-over`.',
+    ),
+}
 const plainCommand = <T extends string>(type: T) => z.strictObject({ id, type: z.literal(type) })
 const topicCommand = <T extends string>(type: T) => z.strictObject({ ...topicRef, type: z.literal(type) })
 const personCommand = <T extends string>(type: T) => z.strictObject({ ...personRef, type: z.literal(type) })
@@ -180,10 +188,15 @@ export const boardCommand = z.discriminatedUnion(
         .min(1)
         .max(5),
     }),
-    z.strictObject({ id, type: z.literal('set-takeaway'), text: oneLine(tField('The takeaway')) }),
+    z.strictObject({ id, type: z.literal('set-takeaway'), text: oneLine(tField('The takeaway')), ...sinceStartOver }),
     plainCommand('remove-takeaway'),
     z
-      .strictObject({ ...topicRef, type: z.literal('add-topic-takeaway'), text: oneLine(tField('The takeaway')) })
+      .strictObject({
+        ...topicRef,
+        type: z.literal('add-topic-takeaway'),
+        text: oneLine(tField('The takeaway')),
+        ...sinceStartOver,
+      })
       .describe('Adds a takeaway to a discussed topic, for a day after closing. On an open board, use `add-line`.'),
     z.strictObject({ id, type: z.literal('change-name'), name: participantName }),
 
@@ -281,7 +294,14 @@ export const boardCommand = z.discriminatedUnion(
     z.strictObject({ id, topicId: expectedId, type: z.literal('call-on'), participantId: id.nullable() }),
 
     z
-      .strictObject({ ...topicRef, type: z.literal('add-line'), kind: lineKind, text: lineText, ...assigned })
+      .strictObject({
+        ...topicRef,
+        type: z.literal('add-line'),
+        kind: lineKind,
+        text: lineText,
+        ...assigned,
+        ...sinceStartOver,
+      })
       .refine(linkHasUrl, MISSING_URL)
       .refine(onlyActionsAreAssigned, NOT_AN_ACTION),
     z

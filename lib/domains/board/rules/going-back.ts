@@ -9,7 +9,7 @@ const UNTOUCHED_MS = minuteMs
 /** A board without notes may be only a trial until a topic has run this long. */
 const REAL_DISCUSSION_MS = 2 * minuteMs
 
-type LogEntry = { kind: string; target: Id | null; at: Instant; undone?: boolean }
+type LogEntry = { id: Id; kind: string; target: Id | null; at: Instant; undone?: boolean }
 
 /** What has happened to the topics so far. The server takes it from the board, the browser from its view. */
 export type Progress = {

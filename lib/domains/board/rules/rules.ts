@@ -25,7 +25,7 @@ import {
   checkRevokeModeratorRole,
 } from './people.ts'
 import type { Situation } from './rule-input-types.ts'
-import { hasSomethingToStartOver } from './start-over.ts'
+import { hasSomethingToStartOver, isFromBeforeStartOver } from './start-over.ts'
 import { checkChooseTable, checkControlsTable, checkSetTables, findTableDiscussingTopic } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
 import {
@@ -40,7 +40,10 @@ import {
 
 /** Why this command is refused now, or null. Server and browser use the same function. `now` is the server's time. */
 export function refusalOfCommand(situation: Situation, command: BoardCommand, now: Instant): Result<never> | null {
-  const code = checkAccess(situation, command.type) ?? checkCommandRule(situation, command, now)
+  const code =
+    checkAccess(situation, command.type) ??
+    checkNotFromRehearsal(situation, command) ??
+    checkCommandRule(situation, command, now)
   if (code === 'topic-elsewhere' && command.type === 'start-topic')
     return fail(
       'conflict',
@@ -63,6 +66,10 @@ function checkAccess(situation: Situation, type: BoardCommand['type']): RefusalC
   if (removed) return 'removed-from-board'
   if (by === 'table') return checkControlsTable(situation, situation.me.table ?? 1)
   return by === 'moderators' ? 'not-moderator' : null
+}
+
+function checkNotFromRehearsal({ progress }: Situation, command: BoardCommand): RefusalCode | null {
+  return 'startOverId' in command && isFromBeforeStartOver(command, progress().acts) ? 'started-over' : null
 }
 
 function checkCommandRule(situation: Situation, command: BoardCommand, now: Instant): RefusalCode | null {

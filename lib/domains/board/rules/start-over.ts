@@ -1,5 +1,6 @@
 import type { RefusalCode } from '#domains/board/model/refusals'
-import { hasRun, type Instant, type Phase, votingHasEnded } from '#domains/board/model/state'
+import type { BoardCommand } from '#domains/board/model/schema'
+import { hasRun, type Id, type Instant, type Phase, votingHasEnded } from '#domains/board/model/state'
 import { type MeetingTimes, meetingHasOpened } from './meeting-time.ts'
 
 // When a board that was tried before its event can start over.
@@ -7,6 +8,18 @@ import { type MeetingTimes, meetingHasOpened } from './meeting-time.ts'
 /** The moderator log keeps a rehearsal's entries, but no rule may go by them. */
 export function actsSinceStartOver<Act extends { kind: string }>(acts: readonly Act[]): Act[] {
   return acts.slice(acts.findLastIndex(({ kind }) => kind === 'start-over') + 1)
+}
+
+type LogEntry = { id: Id; kind: string }
+
+export function lastStartOverIdOf(acts: readonly LogEntry[]): Id | null {
+  return acts.findLast(({ kind }) => kind === 'start-over')?.id ?? null
+}
+
+/** Whether a note or takeaway belongs to a rehearsal. False once the log is too long to still have its end. */
+export function isFromBeforeStartOver(command: BoardCommand, acts: readonly LogEntry[]): boolean {
+  const lastId = lastStartOverIdOf(acts)
+  return 'startOverId' in command && lastId !== null && command.startOverId !== lastId
 }
 
 type History = { topics: readonly { spentMs: number }[]; acts: readonly { kind: string }[] }

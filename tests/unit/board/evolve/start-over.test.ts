@@ -100,6 +100,22 @@ it('is refused once Join has opened, with published notes, for an acting moderat
     expect(answer(board, mo, startOver)).toBe('nothing-to-start-over')
 })
 
+it('refuses notes and takeaways that were written before, also after a second rehearsal', () => {
+  const fresh = attended(moderate(running, startOver))
+  const closedAgain = moderate(discussingTea(fresh), close)
+  const texts: [Board, CommandDraft][] = [
+    [fresh, { type: 'add-line', topicId: 'tea', kind: 'note', text: 'Hot' }],
+    [closedAgain, { type: 'set-takeaway', text: 'Brew' }],
+    [closedAgain, { type: 'add-topic-takeaway', topicId: 'tea', text: 'Steep' }],
+  ]
+
+  for (const [board, draft] of texts) {
+    const answerTo = (named: object) => answer(board, by('ana'), { ...draft, ...named })
+    expect([{ startOverId: null }, { startOverId: 'earlier' }].map(answerTo)).toEqual(['started-over', 'started-over'])
+    expect([{ startOverId: 'again' }, {}].map(answerTo)).toEqual([expect.any(Array), expect.any(Array)])
+  }
+})
+
 it('leaves no entry in the log that a later rule goes by', () => {
   const after = moderate(closed, startOver)
   const started = moderate(after, { type: 'set-phase', phase: 'discussing' }, { type: 'start-topic', topicId: 'tea' })

@@ -76,15 +76,6 @@ describe('the board store', () => {
     }
   })
 
-  it('shows a refusal at the top of the board if its place is gone, and announces it once', () => {
-    const store = aStore(early, 'ana')
-    store.moveRefusalToBoard('propose dialog')
-    store.refuse('propose dialog', { code: 'too-many', message: 'Enough.' })
-    store.moveRefusalToBoard('propose dialog')
-    expect(store.get().refusals).toEqual({ board: { code: 'too-many', message: 'Enough.' } })
-    expect(store.get().news.count).toBe(1)
-  })
-
   it('drops a refusal once its reason no longer applies', () => {
     const voting = act(withTopics(aBoard({ votesEach: 1 })), by('mo'), { type: 'set-phase', phase: 'voting' })
     const voted = act(voting, by('ana'), { type: 'vote', topicId: 'tea' })

@@ -5,7 +5,6 @@ import {
   type PendingCommand,
   type SendResult,
 } from '#components/board/live/command-outbox.ts'
-import { lateTakeawayCommandOf } from '#components/board/takeaway/late-takeaway.ts'
 import type { BoardCommand } from '#domains/board/model/schema'
 
 const vote = (id: string): BoardCommand => ({ id, type: 'vote', topicId: 'tea' })
@@ -35,10 +34,7 @@ function anOutbox(answers: SendResult[], more: Partial<OutboxOptions> = {}) {
     onChange: (pending) => {
       shown = pending
     },
-    onRefused: (_item, { code }) => {
-      refused.push(code)
-      return false
-    },
+    onRefused: (_item, { code }) => void refused.push(code),
     onSaved: () => undefined,
     storage: aStorage(),
     keys: () => ['board 1'],
@@ -60,27 +56,6 @@ describe('the outbox', () => {
     expect(states()).toEqual(['sending', 'waiting'])
     expect(await both).toEqual([{ ok: true }, { ok: true }])
     expect(sent).toEqual(['a', 'b'])
-  })
-
-  it('saves a takeaway from before a reload on a board that has closed since, but no other note', async () => {
-    const storage = aStorage()
-    const beforeReload = anOutbox([], { storage }).outbox
-    for (const kind of ['takeaway', 'note'] as const)
-      void beforeReload.add({ id: kind, type: 'add-line', topicId: 'tea', kind, text: 'Green' }, 'x')
-
-    const accepted: BoardCommand[] = []
-    const send = async (command: BoardCommand): Promise<SendResult> => {
-      if (command.type === 'add-line') return { kind: 'refused', refusal: { code: 'board-closed', message: 'No' } }
-
-      accepted.push(command)
-      return saved(9)
-    }
-    const { outbox, refused } = anOutbox([], { storage, send, replacementOf: lateTakeawayCommandOf })
-    outbox.start()
-    await vi.advanceTimersByTimeAsync(0)
-
-    expect(accepted).toEqual([{ id: 'takeaway', type: 'add-topic-takeaway', topicId: 'tea', text: 'Green' }])
-    expect(refused).toEqual(['board-closed'])
   })
 
   it('stores a command before it is shown, and sends it only then', async () => {

@@ -1,13 +1,12 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { leaveBoard } from '#components/board/live/board-http-requests.ts'
-import { type CommandDraft, createBoardLive } from '#components/board/live/live-board.ts'
+import { createBoardLive } from '#components/board/live/live-board.ts'
 import { applyEvents, decide } from '#domains/board/decide/decide'
 import { type Board, findParticipantByPersonId, type Id } from '#domains/board/model/state'
 import { privateViewOfParticipant, viewBoard } from '#domains/board/view/view'
 import {
   aBoard,
   act,
-  attended,
   by,
   discussingTea,
   minutes,
@@ -57,6 +56,7 @@ function aBrowser(answers: (body: unknown) => Response) {
     setItem: (key: string, text: string) => void items.set(key, text),
     removeItem: (key: string) => void items.delete(key),
   })
+  vi.stubGlobal('localStorage', aStorage())
   return { asked, window, items, stream }
 }
 
@@ -102,7 +102,7 @@ function visiting(shown = board) {
 
 it('sends nothing once it has stopped, leaves no timer, and keeps the command for the next start', async () => {
   vi.useFakeTimers()
-  const { asked, window, items } = aBrowser(() => Response.json({ version: board.version + 1 }))
+  const { asked, window } = aBrowser(() => Response.json({ version: board.version + 1 }))
   const requests = vi.fn(fetch)
   vi.stubGlobal('fetch', requests)
   const { run, start } = aPage('ana')
@@ -116,7 +116,7 @@ it('sends nothing once it has stopped, leaves no timer, and keeps the command fo
 
   expect(vi.getTimerCount()).toBe(0)
   expect(requests).not.toHaveBeenCalled()
-  expect([...items.values()].join()).toContain('Biscuits')
+  expect(Object.values(localStorage).join()).toContain('Biscuits')
 
   stopPage = start()
   await vi.advanceTimersByTimeAsync(100)
@@ -160,6 +160,16 @@ it.each([
 
   await run({ type: 'vote', topicId: 'tea' }, 'board')
   expect(store.get().refusals.board).toMatchObject({ code, message })
+})
+
+it('says what is wrong with a field of a refused text, since Not saved marks none', async () => {
+  const problem = { code: 'invalid', title: 'Check the marked fields.', fields: { details: ['Too many brackets.'] } }
+  aBrowser((body) => (body ? Response.json(problem, { status: 422 }) : boardFor('ana')))
+  const { run, store, start } = aPage('ana')
+  stopPage = start()
+
+  await run({ type: 'propose', title: 'Cups', details: '[[[' }, 'form')
+  expect(store.get().texts).toMatchObject([{ refusal: { message: 'Too many brackets.' } }])
 })
 
 describe('a browser with a named seat', () => {
@@ -340,152 +350,14 @@ it('keeps unsent commands of a member who has not joined yet for that person onl
   }
   const page = pageOf('person-ana')
   const stop = page.start()
-  void page.run({ type: 'propose', title: 'A thought', details: '' }, 'propose side')
+  void page.run({ type: 'vote', topicId: 'tea' }, 'board')
   await expect.poll(() => page.store.get().stuck).toBe(true)
   stop()
-  expect([left('another-ana'), left('person-ana'), left('person-ana', 'ana')]).toEqual([[], ['propose'], ['propose']])
+  expect([left('another-ana'), left('person-ana'), left('person-ana', 'ana')]).toEqual([[], ['vote'], ['vote']])
   // Stored before Ana signed in, when the page only knew the participant's id.
   items.set('board board ana', items.get('board board person-ana') ?? '')
   items.delete('board board person-ana')
-  expect([left('another-ana'), left('person-ana', 'ana')]).toEqual([[], ['propose']])
-})
-
-describe('texts that the server refuses', () => {
-  const noted = act(discussingTea(), by('ana'), {
-    id: 'hot',
-    type: 'add-line',
-    topicId: 'tea',
-    kind: 'note',
-    text: 'Hot',
-  })
-  const closed = act(attended(noted), by('mo'), { type: 'set-phase', phase: 'closed' })
-  const note = (text: string): CommandDraft => ({ type: 'add-line', topicId: 'tea', kind: 'note', text })
-  const refusing = (code: string) => () => Response.json({ code, title: `Because of ${code}.` }, { status: 409 })
-
-  function aTab(answers: (body: unknown) => Response = refusing('board-closed')) {
-    const browser = aBrowser((body) => (body ? answers(body) : Response.json({ now: noon })))
-    vi.stubGlobal('sessionStorage', aStorage())
-    return browser
-  }
-
-  /** Loads a page in place of the last one. */
-  function load(who: Id, { shown = noted, isMember = false } = {}) {
-    stopPage?.()
-    const viewer = { member: isMember ? { id: `person-${who}`, name: who } : null, moderator: false, going: false }
-    const own = { view: viewBoard(shown, 'participant'), me: privateViewOfParticipant(shown, who, who === 'mo') }
-    const page = createBoardLive({ boardId: 'board', now: noon, present: 1, viewer, ...own })
-    stopPage = page.start()
-    return { ...page, listed: () => page.store.get().refusedTexts.map(({ text }) => text) }
-  }
-
-  it.each<[CommandDraft, string, Id, Board]>([
-    [note('Green'), 'Green', 'ana', noted],
-    [{ type: 'edit-line', lineId: 'hot', kind: 'note', text: 'Cold' }, 'Cold', 'ana', noted],
-    [{ type: 'propose', title: 'Cups', details: 'Or mugs?' }, 'Cups\n\nOr mugs?', 'ana', board],
-    [{ type: 'edit-topic', topicId: 'tea', title: 'Chai', details: '', onlyTitle: true }, 'Chai', 'mo', board],
-    [{ type: 'set-takeaway', text: 'Brew' }, 'Brew', 'ana', closed],
-    [{ type: 'add-topic-takeaway', topicId: 'tea', text: 'Steep' }, 'Steep', 'ana', closed],
-  ])('are kept with their reason, also after a reload: %o', async (draft, text, who, shown) => {
-    aTab(refusing('hidden'))
-    const page = load(who, { shown })
-    expect(await page.run(draft, 'form')).toMatchObject({ ok: false, isKept: true })
-    expect([page.listed(), page.store.get().refusals]).toEqual([[text], {}])
-    expect(page.store.get().news.text).toBe('Not saved: Because of hidden.')
-
-    expect(load(who).store.get().refusedTexts).toMatchObject([{ command: draft, reason: 'Because of hidden.' }])
-  })
-
-  it('are all kept, each once, until they are discarded', async () => {
-    aTab()
-    const page = load('ana')
-    await Promise.all(['One', 'Two', 'Three', 'Two'].map((text) => page.run(note(text), 'form')))
-    expect(page.listed()).toEqual(['One', 'Three', 'Two'])
-
-    page.discardRefusedText({ id: 'any', ...note('Three') })
-    expect(load('ana').listed()).toEqual(['One', 'Two'])
-  })
-
-  it('say what is wrong with a field, since the list marks none', async () => {
-    const fields = { details: ['Too many brackets.'] }
-    aTab(() => Response.json({ code: 'invalid', title: 'Check the marked fields.', fields }, { status: 422 }))
-    const page = load('ana', { shown: board })
-    await page.run({ type: 'propose', title: 'Cups', details: '[[[' }, 'form')
-    expect(page.store.get().refusedTexts).toMatchObject([{ reason: 'Too many brackets.' }])
-  })
-
-  it('leave the list when they are sent again', async () => {
-    aTab()
-    const page = load('ana')
-    await page.run(note('One'), 'form')
-
-    void page.run(note('One'), 'form')
-    expect(page.listed()).toEqual([])
-  })
-
-  it('are kept if an earlier page left them unsent', async () => {
-    aTab()
-    const first = load('ana')
-    for (const text of ['One', 'Two']) void first.run(note(text), 'form')
-
-    await expect.poll(load('ana', { shown: closed }).listed).toEqual(['One', 'Two'])
-  })
-
-  it('are kept for the page if the browser blocks storage', async () => {
-    aTab()
-    vi.stubGlobal('sessionStorage', undefined)
-    const page = load('ana')
-    for (const text of ['One', 'Two']) await page.run(note(text), 'form')
-    expect(page.listed()).toEqual(['One', 'Two'])
-  })
-
-  it('show only to their author, also after the author signs in', async () => {
-    aTab()
-    const page = load('ana')
-    await page.run(note('One'), 'form')
-    page.store.applyMe(privateViewOfParticipant(noted, 'bo', false))
-    expect([page.listed(), load('bo').listed()]).toEqual([[], []])
-
-    const signedIn = load('ana', { isMember: true })
-    expect(signedIn.listed()).toEqual(['One'])
-    for (const { command } of signedIn.store.get().refusedTexts) signedIn.discardRefusedText(command)
-    expect(load('ana', { isMember: true }).listed()).toEqual([])
-  })
-
-  it('stay apart if the same words were meant for different places', async () => {
-    aTab()
-    const page = load('ana')
-    await page.run(note('Agreed'), 'form')
-    await page.run({ type: 'propose', title: 'Agreed', details: '' }, 'form')
-    await page.run(note('Agreed'), 'form')
-
-    expect(page.listed()).toEqual(['Agreed', 'Agreed'])
-  })
-
-  it('are deleted on signing out, with those that were still on their way', async () => {
-    const codes = ['board-closed', 'signed-out', 'signed-out']
-    aTab(() => refusing(codes.shift() ?? 'signed-out')())
-    const page = load('ana', { isMember: true })
-    await page.run(note('One'), 'form')
-    expect(page.listed()).toEqual(['One'])
-
-    await Promise.all(['Two', 'Three'].map((text) => page.run(note(text), 'form')))
-    expect(page.listed()).toEqual([])
-    expect(Object.values(sessionStorage).join()).not.toMatch(/One|Two|Three/)
-    expect(page.store.get().refusals).toMatchObject({ form: { code: 'signed-out' } })
-  })
-
-  it('leave out a late takeaway that is still saved, and commands without text', async () => {
-    const isRescue = (body: unknown) => JSON.stringify(body).includes('add-topic-takeaway')
-    aTab((body) => (isRescue(body) ? Response.json({ version: 1 }) : refusing('board-closed')()))
-    const page = load('ana')
-
-    expect(await page.run({ type: 'add-line', topicId: 'tea', kind: 'takeaway', text: 'Late' }, 'form')).toEqual({
-      ok: true,
-    })
-    await page.run({ type: 'remove-line', lineId: 'hot' }, 'board')
-    expect(page.listed()).toEqual([])
-    expect(page.store.get().refusals).toMatchObject({ board: { code: 'board-closed' } })
-  })
+  expect([left('another-ana'), left('person-ana', 'ana')]).toEqual([[], ['vote']])
 })
 
 describe('on a site for members only', () => {
@@ -548,7 +420,7 @@ describe('on a site for members only', () => {
     await vi.advanceTimersByTimeAsync(60_000)
 
     expect(await proposed).toMatchObject({ ok: false })
-    expect(store.get().refusedTexts).toMatchObject([{ text: 'Biscuits' }])
+    expect(store.get().texts).toMatchObject([{ command: { title: 'Biscuits' }, isSent: false }])
     expect(store.get().connectionState).toBe('locked-out')
     expect(replace).not.toHaveBeenCalled()
   })

@@ -1,0 +1,28 @@
+import type { BoardState } from '#components/board/live/store.ts'
+import type { RefusalCode } from '#domains/board/model/refusals'
+import { isFromBeforeStartOver } from '#domains/board/rules/start-over'
+import type { TypedText } from './text-storage.ts'
+
+// A typed text is in exactly one place: its field, the outbox, the server, or Not saved.
+
+/** Why there is nothing left that a text could be saved to, or null. */
+export function whyOrphaned({ view, index }: BoardState, { command }: TypedText): RefusalCode | null {
+  if (isFromBeforeStartOver(command, view.acts)) return 'started-over'
+  if ('topicId' in command && !index.topics.has(command.topicId)) return 'no-such-topic'
+
+  const lacksNote = 'lineId' in command && !view.lines.some(({ id }) => id === command.lineId)
+  return lacksNote ? 'no-such-line' : null
+}
+
+/** The text that a field shows whenever it is open. */
+export function textOfField(state: BoardState, field: string): TypedText | undefined {
+  return state.texts.findLast((text) => text.field === field && !text.isSent && !whyOrphaned(state, text))
+}
+
+export function isInOpenField(state: BoardState, text: TypedText): boolean {
+  return state.openFields.some((field) => textOfField(state, field) === text)
+}
+
+export function notSavedTextsOf(state: BoardState): TypedText[] {
+  return state.texts.filter((text) => !text.isSent && !isInOpenField(state, text))
+}
