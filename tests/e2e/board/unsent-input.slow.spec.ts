@@ -172,10 +172,11 @@ test('texts outlast their tab, are saved once by two tabs, and are deleted on si
   for (const tab of [first, second]) await expect(tab.locator('.connection.on')).toBeVisible({ timeout: 30_000 })
   expect(await saved()).toMatchObject([{ title: 'Sent from a tunnel' }])
 
-  await first.goto('/settings')
   async function signOutAnd(answer: string): Promise<void> {
+    await first.goto('/settings')
     await first.locator('.account summary').click()
-    await first.getByRole('menuitem', { name: 'Sign out' }).click()
+    // A plain list stands in until the menu has loaded.
+    await first.getByText('Sign out', { exact: true }).filter({ visible: true }).click()
     await first.getByRole('alertdialog', { name: 'Delete unsaved text?' }).getByRole('button', { name: answer }).click()
   }
   await signOutAnd('Cancel')
