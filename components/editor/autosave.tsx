@@ -1,26 +1,32 @@
 'use client'
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
+import { useFormStatus } from 'react-dom'
 import { formValues } from '#components/ui/form/form-state.ts'
 import { autosavedEvent } from '#components/ui/form-draft-storage.ts'
 import type { TextRef } from '#domains/notes/editing/rules'
 import { perLanguage } from '#lib/language'
 import { ok } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { type AutosaveState, createAutosaver } from './autosaver.ts'
+import { type Autosaver, type AutosaveState, createAutosaver } from './autosaver.ts'
 import { useEditorAction } from './editor-actions.tsx'
+
+const sentFields = ['markdown', 'revision', 'formId', 'resumedId', 'addedIds', 'saveId', 'sentIds']
 
 /** Autosaves the `markdown` field of the enclosing form to the server while the user types, and shows the status. */
 export function Autosave({ text }: { text: TextRef }): ReactNode {
   const statusRef = useRef<HTMLDivElement>(null)
   const [state, setState] = useState<AutosaveState>({ is: 'untouched' })
+  // Set once the text has changed.
+  const startedSaver = useRef<Autosaver>(null)
+  const { pending } = useFormStatus()
   const send = useEditorAction('autosave', text)
   const save = useEffectEvent(async () => {
     const form = statusRef.current?.closest('form')
     if (!form) return ok(null)
-    const { markdown = '', revision = '', formId = '', resumedId = '', addedIds = '' } = formValues(new FormData(form))
-    const sent = await send({ markdown, revision, formId, resumedId, addedIds })
-    if (sent.ok) form.dispatchEvent(new CustomEvent(autosavedEvent, { detail: markdown }))
+    const values = formValues(new FormData(form))
+    const sent = await send(Object.fromEntries(sentFields.map((name) => [name, values[name] ?? ''])))
+    if (sent.ok) form.dispatchEvent(new CustomEvent(autosavedEvent, { detail: values.markdown ?? '' }))
     return sent
   })
 
@@ -33,21 +39,14 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
     )
     const stop = new AbortController()
     const field = () => form.querySelector<HTMLTextAreaElement>('[name="markdown"]')
-    let isTyped = field()?.value !== field()?.defaultValue
-    if (isTyped) saver.changed()
-    form.addEventListener(
-      'input',
-      ({ target }) => {
-        if (target !== field()) return
-        isTyped = true
-        saver.changed()
-      },
-      stop,
-    )
-    // Cancel the pending autosave on submit, so that it cannot arrive after the real save. If the form is still shown
-    // after the response, React fires `reset`, and the second listener restarts autosaving.
+    const changed = (): void => {
+      startedSaver.current = saver
+      saver.changed()
+    }
+    if (field()?.value !== field()?.defaultValue) changed()
+    form.addEventListener('input', ({ target }) => target === field() && changed(), stop)
+    // Cancel the pending autosave on submit, so that it cannot arrive after the real save.
     form.addEventListener('submit', saver.cancel, stop)
-    form.addEventListener('reset', () => isTyped && saver.changed(), stop)
     form.addEventListener('focusout', saver.flush, stop)
     document.addEventListener('visibilitychange', saver.flush, stop)
     // Back removes the form without a `focusout`. Capturing gets ahead of the router.
@@ -58,6 +57,11 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
       saver.cancel()
     }
   }, [])
+
+  // If the form is still shown after a submit, its text may be unsaved.
+  useEffect(() => {
+    if (!pending) startedSaver.current?.changed()
+  }, [pending])
 
   return (
     <div ref={statusRef} className="min-h-5 noscript:hidden">

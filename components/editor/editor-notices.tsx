@@ -1,27 +1,22 @@
 'use client'
 
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { FormValues } from '#components/ui/form/form-state.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { TextHistory } from '#domains/site/rules-text-versions'
-import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
+import type { DraftPlace } from './device-draft.ts'
+import { EditorDraft } from './editor-draft.tsx'
 import type { TextFormState } from './editor-form-state.ts'
-import { SavedAt, VersionLabel } from './saved-version-list.tsx'
+import { parseOverlaps } from './form-overlaps.ts'
+import { OverlapList } from './overlap-list.tsx'
+import { VersionLabel } from './saved-version-list.tsx'
 import { TextDiff } from './text-diff.tsx'
 
-const mergeOutcomeTexts = perLanguage(() => ({
-  merged: t('We added their changes to your text below.'),
-  overlapping: t('We added their changes to your text below. Where you both wrote at the same place, it now has both.'),
-  separate: t('This is how their text differs from yours. If you save yours, theirs stays under Versions.'),
-}))
-
 type Props = {
-  /** The user's id and the form's name, which together form the storage key for unsaved changes in this tab. */
-  draft: { who: string; name: string }
+  draft: DraftPlace
   scope: string
   state: TextFormState
   typed: FormValues
@@ -32,34 +27,38 @@ type Props = {
 
 /** The top of the form for notes or a page: errors, merge and version notices, and the form's hidden fields. */
 export function EditorNotices({ draft, scope, state, typed, history, saveIntent }: Props): ReactNode {
-  const { failure, compared, merge, isRestored, values } = state
+  const [outdated, setOutdated] = useState<FormValues>()
+  const { failure, values } = state
+  const shown: TextFormState = values === outdated ? { failure, values: {} } : state
+  const { compared, theirChanges, isRestored, isMineUsed } = shown
+  const overlaps = parseOverlaps(shown.values)
   const answer = useRef<HTMLDivElement>(null)
   // Focus the notice with the server's response, because the button that was pressed may be far down the page.
   useEffect(() => {
-    if (state.failure || state.compared || state.isRestored) answer.current?.focus()
+    if (state.failure || state.compared || state.isRestored || state.isMineUsed) answer.current?.focus()
   }, [state])
-  const resumed = values.formId ? null : history.resumed
   return (
     <>
       {/* Enter triggers a form's first submit button. This hidden one comes first, so that Enter always saves. */}
       <button type="submit" name="intent" value={saveIntent} tabIndex={-1} aria-hidden="true" className="sr-only" />
-      {['revision', 'opened', 'formId', 'resumedId'].map((name) => (
-        <input key={name} type="hidden" name={name} value={typed[name]} readOnly />
-      ))}
-      <UnsavedDraft
-        {...draft}
-        answer={state}
-        autosave={{
-          pageId: history.formId,
-          resumedAt: resumed && <SavedAt at={new Date(resumed.savedAt)} offsets={history.offsets} />,
-        }}
-      />
+      <EditorDraft place={draft} answer={values} onOutdated={setOutdated} {...{ typed, history }} />
       <div ref={answer} tabIndex={-1} className="grid scroll-mt-4 gap-5 rounded-field outline-none empty:hidden">
         <FormErrors failure={failure} scope={scope} />
-        {merge?.changes.length ? (
+        {isMineUsed ? (
+          <Notice tone="success" title={t('Your version is in the editor.')}>
+            {t('Save to keep it. The text it replaced is under Versions.')}
+          </Notice>
+        ) : null}
+        {Object.keys(overlaps).length > 0 ? (
+          <Section title={t('You both changed these lines')}>
+            <p>{t('The saved version stays unless you use yours.')}</p>
+            <OverlapList merged={overlaps} />
+          </Section>
+        ) : null}
+        {theirChanges?.length ? (
           <Section title={t('Their changes')}>
-            <p>{mergeOutcomeTexts()[merge.outcome]}</p>
-            <TextDiff changes={merge.changes} />
+            <p>{t('We added their changes to your text below.')}</p>
+            <TextDiff changes={theirChanges} />
           </Section>
         ) : null}
         {compared ? (

@@ -2,14 +2,16 @@
 
 import { type ReactNode, useState } from 'react'
 import { Autosave } from '#components/editor/autosave.tsx'
-import { editorFormValuesOf, type TextFormAction } from '#components/editor/editor-form-state.ts'
+import { notesDraftName } from '#components/editor/device-draft.ts'
+import type { TextFormAction } from '#components/editor/editor-form-state.ts'
 import { EditorNotices } from '#components/editor/editor-notices.tsx'
+import { LockedWhileSaving } from '#components/editor/locked-while-saving.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { PreviewWithoutScripts, saveIntentOf } from '#components/editor/save-and-publish-buttons.tsx'
 import { VersionList } from '#components/editor/saved-version-list.tsx'
 import { type RenderText, TextPreview } from '#components/editor/text-preview.tsx'
+import { useEditorForm } from '#components/editor/use-editor-form.ts'
 import { Badge } from '#components/ui/badge.tsx'
-import { useForm } from '#components/ui/form/use-form.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { BoardPrivacyInfo } from '#domains/notes/board-privacy'
 import type { NotesForEditor, StartedNotes } from '#domains/notes/view'
@@ -47,17 +49,12 @@ type Props = {
  */
 export function NotesForm(props: Props): ReactNode {
   const { who, action, eventId, notes, board, missing, history, came, record, effects } = props
-  const form = useForm(action, {
-    scope,
-    defaults: (result) => editorFormValuesOf(notesToFormValues(notes), history, result),
-  })
+  const form = useEditorForm(action, { scope, saved: notesToFormValues(notes), history })
   const { state, submit, field, typed } = form
   const text = { textKind: 'notes', textId: eventId } as const
   const hasReaders = notes.visibility !== 'draft'
   const [marksNames, setMarksNames] = useState(false)
   const renderPreview: RenderText = (tree) => <RenderedEventNotes tree={tree} hadClosingRound={board === 'closed'} />
-  // Not translated: a key in the browser’s storage.
-  const draftName = `notes ${eventId}`
 
   return (
     <form action={submit} className="notes-editor">
@@ -65,13 +62,13 @@ export function NotesForm(props: Props): ReactNode {
         <input type="hidden" name="eventId" value={eventId} readOnly />
         <EditorNotices
           {...{ scope, state, typed, history }}
-          draft={{ who, name: draftName }}
+          draft={{ who, name: notesDraftName(eventId) }}
           saveIntent={saveIntentOf(hasReaders)}
         />
         <SaveBar visibility={notes.visibility} effects={effects} />
       </div>
       <TypedTextWarnings {...{ record, typed }} onChathamHouseChange={setMarksNames} />
-      <div className="notes-editor-text">
+      <LockedWhileSaving className="notes-editor-text">
         {missing.length > 0 ? <MissingBoardItems items={missing} typed={typed} /> : null}
         <div className="grid gap-1.5">
           <MarkdownEditor
@@ -85,14 +82,14 @@ export function NotesForm(props: Props): ReactNode {
           <Autosave text={text} />
         </div>
         {state.preview ? <TextPreview tree={state.preview} render={renderPreview} /> : null}
-      </div>
-      <div className="notes-editor-side">
+      </LockedWhileSaving>
+      <LockedWhileSaving className="notes-editor-side">
         <PhotosField {...field('photos')} text={text} />
         <div className="mt-5">
           <FoldedNotesFields {...{ scope, form, notes, came, record }} />
           <VersionList history={history} />
         </div>
-      </div>
+      </LockedWhileSaving>
     </form>
   )
 }

@@ -2,15 +2,16 @@
 
 import type { ReactNode } from 'react'
 import { Autosave } from '#components/editor/autosave.tsx'
-import { editorFormValuesOf, type TextFormAction } from '#components/editor/editor-form-state.ts'
+import type { TextFormAction } from '#components/editor/editor-form-state.ts'
 import { EditorNotices } from '#components/editor/editor-notices.tsx'
+import { LockedWhileSaving } from '#components/editor/locked-while-saving.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/save-and-publish-buttons.tsx'
 import { VersionList } from '#components/editor/saved-version-list.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
+import { useEditorForm } from '#components/editor/use-editor-form.ts'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import type { FormValues } from '#components/ui/form/form-state.ts'
-import { useForm } from '#components/ui/form/use-form.ts'
 import { textRefOfLibraryPage } from '#domains/notes/editing/view-library-page-ref'
 import { type EntryStatus, entryKinds } from '#domains/resources/library/view-library-page'
 import type { TextHistory } from '#domains/site/rules-text-versions'
@@ -34,10 +35,7 @@ type Props = {
 
 /** The form to create or edit a library page. Keeps its values after an error or a preview. */
 export function LibraryPageForm({ who, action, values, existingTags, history, status, list = '' }: Props): ReactNode {
-  const { state, submit, field, typed } = useForm(action, {
-    scope,
-    defaults: (result) => editorFormValuesOf(values, history, result),
-  })
+  const { state, submit, field, typed } = useEditorForm(action, { scope, saved: values, history })
   const text = textRefOfLibraryPage(values.id ?? 'new')
   const isPublished = status === 'published'
   // Not translated: a key in the browser’s storage.
@@ -51,59 +49,61 @@ export function LibraryPageForm({ who, action, values, existingTags, history, st
         draft={{ who, name: draftName }}
         saveIntent={saveIntentOf(isPublished)}
       />
-      <TextInput {...field('title')} label={t('Title')} required />
-      <TextArea
-        {...field('description')}
-        label={t('Description')}
-        hint={t('One or two sentences, for lists and search engines.')}
-        rows={2}
-        required
-      />
-      <div className="grid items-start gap-x-4 gap-y-6 sm:grid-cols-3">
-        {/* React resets a select after a form action. Changing the key remounts it with the new default value. */}
-        <Select key={typed.kind} {...field('kind')} label={t('Type')}>
-          {Object.entries(entryKinds()).map(([kind, word]) => (
-            <option key={kind} value={kind}>
-              {word}
-            </option>
-          ))}
-        </Select>
-        <TextInput {...field('author')} label={t('Author')} optional />
-        <TextInput {...field('day')} type="date" label={t('Date')} required />
-      </div>
-      <div className="grid gap-1.5">
-        <MarkdownEditor
-          {...field('markdown')}
-          text={text}
-          label={t('Text')}
-          hint={t(
-            'Markdown: ## before a section, ``` around code with its language, [^1] for a footnote, [[ for a link to the library. Paste or drop pictures.',
-          )}
-          long
+      <LockedWhileSaving className="grid grid-cols-[minmax(0,1fr)] gap-6">
+        <TextInput {...field('title')} label={t('Title')} required />
+        <TextArea
+          {...field('description')}
+          label={t('Description')}
+          hint={t('One or two sentences, for lists and search engines.')}
+          rows={2}
+          required
         />
-        <Autosave text={text} />
-      </div>
-      {state.preview ? <TextPreview tree={state.preview} /> : null}
-      <TagField
-        {...field('tags')}
-        existing={existingTags}
-        hint={t('Put commas between them. People can search for tag:basics.')}
-      />
-      <TextArea
-        {...field('ideas')}
-        label={t('Questions for the table')}
-        optional
-        hint={t('One per line. Readers can propose them for the next event.')}
-        rows={4}
-      />
-      <TextArea
-        {...field('sources')}
-        label={t('Based on')}
-        optional
-        hint={t('One source per line: what it is, then its web address if it has one.')}
-        rows={3}
-      />
-      <StartHereField {...field('startHere')} />
+        <div className="grid items-start gap-x-4 gap-y-6 sm:grid-cols-3">
+          {/* React resets a select after a form action. Changing the key remounts it with the new default value. */}
+          <Select key={typed.kind} {...field('kind')} label={t('Type')}>
+            {Object.entries(entryKinds()).map(([kind, word]) => (
+              <option key={kind} value={kind}>
+                {word}
+              </option>
+            ))}
+          </Select>
+          <TextInput {...field('author')} label={t('Author')} optional />
+          <TextInput {...field('day')} type="date" label={t('Date')} required />
+        </div>
+        <div className="grid gap-1.5">
+          <MarkdownEditor
+            {...field('markdown')}
+            text={text}
+            label={t('Text')}
+            hint={t(
+              'Markdown: ## before a section, ``` around code with its language, [^1] for a footnote, [[ for a link to the library. Paste or drop pictures.',
+            )}
+            long
+          />
+          <Autosave text={text} />
+        </div>
+        {state.preview ? <TextPreview tree={state.preview} /> : null}
+        <TagField
+          {...field('tags')}
+          existing={existingTags}
+          hint={t('Put commas between them. People can search for tag:basics.')}
+        />
+        <TextArea
+          {...field('ideas')}
+          label={t('Questions for the table')}
+          optional
+          hint={t('One per line. Readers can propose them for the next event.')}
+          rows={4}
+        />
+        <TextArea
+          {...field('sources')}
+          label={t('Based on')}
+          optional
+          hint={t('One source per line: what it is, then its web address if it has one.')}
+          rows={3}
+        />
+        <StartHereField {...field('startHere')} />
+      </LockedWhileSaving>
       <SaveAndPublishButtons isPublished={isPublished} unpublish="withdraw" />
       <VersionList history={history} />
     </form>

@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { t } from '#lib/translation/t'
 import { baseVersionFields } from './base-version-fields.ts'
 import { buttonClass } from './button-class.ts'
@@ -12,14 +12,14 @@ import {
   setControlValue,
   valueOfControl,
 } from './form-controls.ts'
-import { autosavedEvent, draftKey, markDraftSubmitted, readTabDraft, storeTabDraft } from './form-draft-storage.ts'
+import { draftKey, markDraftSubmitted, readTabDraft, storeTabDraft } from './form-draft-storage.ts'
 import { Notice } from './notice.tsx'
 import { tRich } from './t-rich.ts'
 
 type Values = Record<string, string>
 
 /** A form's editable controls and its base version fields, each with the key under which its value is stored. */
-function formControlsWithKeysOf(form: HTMLFormElement): [string, FormControl][] {
+export function formControlsWithKeysOf(form: HTMLFormElement): [string, FormControl][] {
   return formControlsOf(form).flatMap((control): [string, FormControl][] => {
     if (baseVersionFields.includes(control.name)) return [[control.name, control]]
     const fixed = !holdsUserInput(control) || ('readOnly' in control && control.readOnly)
@@ -35,7 +35,7 @@ function readFormControlValues(form: HTMLFormElement, read = valueOfControl): Va
 }
 
 /** The value that the server rendered. It differs from the current value if the user typed before hydration. */
-function serverRenderedValueOf(control: FormControl): string {
+export function serverRenderedValueOf(control: FormControl): string {
   if (isCheckable(control)) return String(control.defaultChecked)
   return 'defaultValue' in control && control.type !== 'hidden' ? control.defaultValue : control.value
 }
@@ -51,40 +51,7 @@ function changedFormValuesOf(values: Values, sent: Values): Values | null {
   return changes.every(([name]) => baseVersionFields.includes(name)) ? null : Object.fromEntries(changes)
 }
 
-/** Options for a form whose `markdown` field is autosaved. Its Discard button submits `intent=discard`. */
-type Autosave = {
-  /** An id that changes each time the server renders the page. */
-  pageId: string
-  /** If the form opened with autosaved text, the time of that autosave. */
-  resumedAt: ReactNode
-}
-
-/**
- * Reads a form's draft from this tab's storage. Text that was autosaved is left out: the server has it, and Save or
- * Discard in another tab may have removed it since. The exception is a page that was rendered before the autosave (same
- * `pageId`, as after Back), because that page lacks the text.
- */
-function readStoredChanges(key: string, pageId: string | undefined): Values {
-  const { autosavedOn, autosavedField = '', ...stored } = JSON.parse(readTabDraft(key) ?? '{}') as Values
-  if (autosavedOn !== pageId) delete stored[autosavedField]
-  return stored
-}
-
-/**
- * Deletes the draft if the URL says `?done=discarded`. A click handler would miss a Discard before hydration. The URL
- * also has the time of the Discard (`at`). It is remembered, so that reloading doesn't delete a newer draft.
- */
-function deleteDraftIfDiscarded(key: string): void {
-  const query = new URLSearchParams(location.search)
-  const at = query.get('done') === 'discarded' ? query.get('at') : null
-  // Not translated: a key.
-  const discardedKey = `${key} discarded`
-  if (at === null || readTabDraft(discardedKey) === at) return
-  storeTabDraft(key, '')
-  storeTabDraft(discardedKey, at)
-}
-
-type Props = { who: string; name: string; answer: unknown; autosave?: Autosave }
+type Props = { who: string; name: string; answer: unknown }
 
 /**
  * Stores the enclosing form's unsaved changes in this tab until they are saved or discarded. They survive navigation,
@@ -92,7 +59,7 @@ type Props = { who: string; name: string; answer: unknown; autosave?: Autosave }
  * @param who - the id of the signed-in user; no one else gets the draft
  * @param answer - the state of the form's action, which changes with each response that is not a successful save
  */
-export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode {
+export function UnsavedDraft({ who, name, answer }: Props): ReactNode {
   const place = useRef<HTMLDivElement>(null)
   const [restored, setRestored] = useState(false)
   // The values of `baseVersionFields` from the restored draft. They need a ref, as React resets hidden fields on
@@ -100,14 +67,12 @@ export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode 
   const restoredBaseVersion = useRef<Values>({})
   // Not translated: a key.
   const key = draftKey(who, `form ${name}`)
-  const pageId = useEffectEvent(() => autosave?.pageId)
 
   useEffect(() => {
     const form = place.current?.closest('form')
     if (!form) return
     const before = readFormControlValues(form, serverRenderedValueOf)
-    deleteDraftIfDiscarded(key)
-    const stored = changedFormValuesOf(readStoredChanges(key, pageId()), before)
+    const stored = changedFormValuesOf(JSON.parse(readTabDraft(key) ?? '{}') as Values, before)
     if (stored) {
       for (const [id, control] of formControlsWithKeysOf(form)) {
         const value = stored[id]
@@ -117,14 +82,9 @@ export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode 
       }
       setRestored(true)
     }
-    let autosavedText: string | null = null
-    const storeChanges = (event?: Event): void => {
-      if (event instanceof CustomEvent) autosavedText = event.detail
+    const storeChanges = (): void => {
       const now = changedFormValuesOf({ ...readFormControlValues(form), ...restoredBaseVersion.current }, before)
-      const [field] =
-        formControlsWithKeysOf(form).find(([, { name, value }]) => name === 'markdown' && value === autosavedText) ?? []
-      const mark = field && { autosavedField: field, autosavedOn: pageId() }
-      storeTabDraft(key, now ? JSON.stringify({ ...now, ...mark }) : '')
+      storeTabDraft(key, now ? JSON.stringify(now) : '')
     }
     storeChanges()
     const addBaseVersion = ({ formData }: FormDataEvent): void => {
@@ -139,7 +99,7 @@ export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode 
     }
     const stop = new AbortController()
     form.addEventListener('formdata', addBaseVersion, stop)
-    for (const type of ['input', 'change', autosavedEvent]) form.addEventListener(type, storeChanges, stop)
+    for (const type of ['input', 'change']) form.addEventListener(type, storeChanges, stop)
     form.addEventListener('submit', handleSubmit, stop)
     return () => stop.abort()
   }, [key])
@@ -153,20 +113,18 @@ export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode 
     storeTabDraft(key, '')
     setRestored(false)
   }
-  const discardButtonProps = autosave
-    ? ({ type: 'submit', formNoValidate: true, name: 'intent', value: 'discard' } as const)
-    : ({ type: 'button', onClick: discard } as const)
   return (
     <div ref={place} data-keeps-draft className="empty:hidden">
-      {restored || autosave?.resumedAt ? (
+      {restored ? (
         <Notice title={t('We kept your unsaved changes.')}>
           <p>
-            {autosave?.resumedAt && !restored ? (
-              <>{tRich('They’re from {time}.', { time: autosave.resumedAt })} </>
-            ) : null}
             {tRich('Save them below, or <button>Discard changes</button>', {
               button: (
-                <button {...discardButtonProps} className={buttonClass({ variant: 'secondary', size: 'small' })} />
+                <button
+                  type="button"
+                  onClick={discard}
+                  className={buttonClass({ variant: 'secondary', size: 'small' })}
+                />
               ),
             })}
           </p>

@@ -25,6 +25,7 @@ export const correctionPlans: fc.Arbitrary<Plan> = fc.record({
         meetingEnds,
         steps.publishFromReview('Ours closes in May'),
         askForNotes(asking),
+        steps.saveAgainAfterCut,
         steps.correct('Ours may close'),
         unpublish,
         steps.expectMailsAfter(15, 0),

@@ -1,9 +1,11 @@
 import { getAllGuests } from '#domains/events/guests/queries'
 import { assignModerator } from '#domains/events/roles/moderators'
 import { cancelRsvpAsMember, requestRsvp, rsvpAsMember } from '#domains/events/rsvp/commands'
+import { findArrivedSave, mergeTypedWithSavedText } from '#domains/notes/editing/autosave-and-history'
 import { publishNotes, saveNotes, startNotes } from '#domains/notes/editing/commands'
 import { correctPersonName } from '#domains/people/manage/commands-correct-name'
 import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import { ok } from '#lib/result'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { Breach } from '#tests/season/breach'
@@ -33,6 +35,25 @@ const write = (words: string, command: typeof saveNotes) => (takeaway: string) =
 export const publishFromReview = write('The notes of EVENT are published from the review', publishNotes)
 
 export const correct = write('The notes of EVENT are saved', saveNotes)
+
+export const saveAgainAfterCut = step(
+  'A save of the notes of EVENT gets no answer, its new line is cut, and it is sent again',
+  {},
+  async ({ world: { organizer }, event }) => {
+    const ref = { textKind: 'notes', textId: event.id } as const
+    const { markdown, revision } = await db().notes.findUniqueOrThrow({ where: { eventId: event.id } })
+    const sent = { markdown: `${markdown}\n\nSaid in confidence`, revision, saveId: newId() }
+    valued(await saveNotes(organizer, event.id, sent))
+    valued(await saveNotes(organizer, event.id, { markdown, revision: revision + 1 }))
+
+    const arrived = await findArrivedSave(organizer, ref, sent)
+    if (!arrived) throw new Breach('A save without an answer is recognized', sent.saveId)
+
+    const merge = valued(await mergeTypedWithSavedText(organizer, ref, { ...sent, revision: arrived.revision }))
+    if (merge.markdown !== markdown) throw new Breach('What was cut stays cut', merge.markdown)
+    return ok(null)
+  },
+)
 
 export const expectMailsAfter = (minutes: number, count: number) =>
   step(`${minutes} minutes later, ${count} emails have the notes`, {}, async ({ world }) => {

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { isId } from '#lib/ids'
 import { storedPictureUrl } from '#lib/markdown/links'
-import { clearable, optional, optionalBoolean, prose, revisionNumber, webAddress } from '#lib/text/schemas'
+import { clearable, id, optional, optionalBoolean, prose, revisionNumber, webAddress } from '#lib/text/schemas'
 import { maxPhotoAltLength } from '#lib/text/text-length'
 import { t, tField, tLater } from '#lib/translation/t'
 
@@ -41,10 +41,13 @@ export const notesBody = z.object({
     ),
 })
 
-/** The board's items that were added in the editor, with spaces between them. The text may no longer have them. */
-export const addedIds = optional(z.string().transform((ids) => ids.split(' ').filter(isId)))
+/** Ids with spaces between them. */
+export const idList = optional(z.string().transform((ids) => ids.split(' ').filter(isId)))
 
-export const notesForm = notesBody.extend({ addedIds, emailsSubscribers: optionalBoolean })
+/** The board's items that were added in the editor. The text may no longer have them. */
+export const addedIds = idList
+
+export const notesForm = notesBody.extend({ addedIds, saveId: optional(id), emailsSubscribers: optionalBoolean })
 export type NotesInput = z.output<typeof notesForm>
 
 /** Which button submitted the notes editor's form. */

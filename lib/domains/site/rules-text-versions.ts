@@ -11,7 +11,7 @@ export type TextHistory = {
   /** The text's earlier versions, latest first. */
   versions: VersionItem[]
   /** The autosaved text that the editor opens with, if any, and the revision that it was based on. */
-  resumed: { id: string; markdown: string; revision: number; savedAt: string } | null
+  resumed: { id: string; formId: string | null; markdown: string; revision: number; savedAt: string } | null
   /** The offsets of the site's time zone at the times of these versions. */
   offsets: ZoneOffsets
 }
@@ -19,7 +19,7 @@ export type TextHistory = {
 /** A block of lines. The `marked` pieces are the words that differ. A `gap` stands for omitted unchanged lines. */
 export type DiffBlock = { kind: 'same' | 'removed' | 'added' | 'gap'; pieces: { text: string; marked: boolean }[] }
 
-const linesOf = (text: string): string[] => (text === '' ? [] : text.split('\n'))
+export const linesOf = (text: string): string[] => (text === '' ? [] : text.split('\n'))
 
 /** An edit that replaces the lines from index `from` up to, but not including, `to` with `lines`. */
 type Edit = { from: number; to: number; lines: string[] }
@@ -39,64 +39,6 @@ function diffLinesToEdits(before: string[], after: string[]): Edit[] {
     edits.push({ from: started?.from ?? from, to: at, lines: [...(started?.lines ?? []), ...(added ? value : [])] })
   }
   return edits
-}
-
-/** A range of lines that one or both people edited. Edits that overlap, or insert at the same place, share a hunk. */
-type Hunk = { from: number; to: number; theirs: string[]; mine: string[] }
-
-function groupEditsIntoHunks(theirs: Edit[], mine: Edit[]): Hunk[] {
-  const edits = [
-    ...theirs.map((edit) => ({ ...edit, side: 'theirs' as const })),
-    ...mine.map((edit) => ({ ...edit, side: 'mine' as const })),
-  ].sort((a, b) => a.from - b.from || a.to - b.to)
-  const hunks: Hunk[] = []
-  for (const { from, to, lines, side } of edits) {
-    const last = hunks.at(-1)
-    if (last && (from < last.to || (from === last.from && to === last.to))) {
-      last.to = Math.max(last.to, to)
-      last[side].push(...lines)
-    } else hunks.push({ from, to, theirs: [], mine: [], [side]: [...lines] })
-  }
-  return hunks
-}
-
-const containsLines = (all: string[], part: string[]) =>
-  part.length === 0 || `\n${all.join('\n')}\n`.includes(`\n${part.join('\n')}\n`)
-
-/** Merges two edits of `base` line by line. A conflict keeps both versions, `theirs` first, and sets `overlaps`. */
-export function mergeTexts(base: string, theirs: string, mine: string): { text: string; overlaps: boolean } {
-  const lines = linesOf(base)
-  const parts: string[][] = []
-  let [at, overlaps] = [0, false]
-  for (const hunk of groupEditsIntoHunks(
-    diffLinesToEdits(lines, linesOf(theirs)),
-    diffLinesToEdits(lines, linesOf(mine)),
-  )) {
-    parts.push(lines.slice(at, hunk.from))
-    at = hunk.to
-    if (containsLines(hunk.mine, hunk.theirs)) parts.push(hunk.mine)
-    else if (containsLines(hunk.theirs, hunk.mine)) parts.push(hunk.theirs)
-    else {
-      parts.push(hunk.theirs, hunk.mine)
-      overlaps = true
-    }
-  }
-  return { text: [...parts.flat(), ...lines.slice(at)].join('\n'), overlaps }
-}
-
-type Fields = Record<string, string>
-
-/** The names of the form fields that hold a list, with one item per line. */
-const lists = ['photos', 'ideas', 'sources']
-
-/** Merges two people's edits of a form's list fields, so that each list has the lines of both. */
-export function mergeListFields(opened: Fields, theirs: Fields, mine: Fields): Fields {
-  const merged = lists.flatMap((name) => {
-    const base = opened[name]
-    if (base === undefined) return []
-    return [[name, mergeTexts(base, theirs[name] ?? base, mine[name]?.replaceAll('\r\n', '\n') ?? base).text]]
-  })
-  return Object.fromEntries(merged)
 }
 
 /** How many unchanged lines are shown before and after a change. */

@@ -1,13 +1,22 @@
 import type { Tx } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
-import type { VersionItem } from './rules-text-versions.ts'
+import type { TextHistory, VersionItem } from './rules-text-versions.ts'
 
 /** The notes or library page that a text's versions belong to. Both ids are null for a page that was never saved. */
 export type VersionOwner = { notesId: string | null; entryId: string | null }
 
-/** A saved text. `fromBoard` marks a draft that was generated from a board. */
-export type SavedText = { markdown: string; revision: number; updatedAt: Date; fromBoard?: boolean }
+/**
+ * A saved text. `fromBoard` marks a draft that was generated from a board. `saveId` is made by the editor, and becomes the
+ * version's id, so that the editor can ask whether its save has arrived.
+ */
+export type SavedText = {
+  markdown: string
+  revision: number
+  updatedAt: Date
+  fromBoard?: boolean
+  saveId?: string | undefined
+}
 
 /** Identifies an editor form's autosaves: those that it made, and the earlier autosave that it was opened with. */
 export type OwnAutosaves = { formId: string; resumedId?: string | undefined }
@@ -43,6 +52,25 @@ export function readTextAtRevision(
   })
 }
 
+export async function readTextsAfterRevision(tx: Tx, owner: VersionOwner, revision: number): Promise<string[]> {
+  const where = { ...owner, formId: null, revision: { gt: revision } }
+  return (await tx.textVersion.findMany({ where, select: { markdown: true } })).map(({ markdown }) => markdown)
+}
+
+/** The latest of these saves that has arrived. For a page that was never saved, it has the id of the page that it made. */
+export function readArrivedSave(
+  tx: Tx,
+  { notesId, entryId }: VersionOwner,
+  authorId: string,
+  saveIds: string[],
+): Promise<{ entryId: string | null; revision: number } | null> {
+  return tx.textVersion.findFirst({
+    where: { id: { in: saveIds }, authorId, formId: null, notesId, ...(entryId && { entryId }) },
+    select: { entryId: true, revision: true },
+    orderBy: { revision: 'desc' },
+  })
+}
+
 /** Reads the earlier drafts of these notes that were generated from the event's board. */
 export async function readGeneratedNotesDrafts(tx: Tx, notesId: string): Promise<string[]> {
   const rows = await tx.textVersion.findMany({ where: { notesId, fromBoard: true }, select: { markdown: true } })
@@ -55,14 +83,15 @@ export async function createVersions(
   texts: readonly (VersionOwner & SavedText)[],
   authorId: string | null,
 ): Promise<void> {
-  const data = texts.map(({ notesId, entryId, markdown, revision, updatedAt: savedAt, fromBoard = false }) => ({
-    ...{ id: newId(), notesId, entryId, fromBoard },
+  const data = texts.map(({ notesId, entryId, markdown, revision, updatedAt: savedAt, fromBoard = false, saveId }) => ({
+    ...{ id: saveId ?? newId(), notesId, entryId, fromBoard },
     ...{ markdown, revision, authorId, savedAt },
   }))
-  await tx.textVersion.createMany({ data })
+  // A save that is sent again has the same id and text.
+  await tx.textVersion.createMany({ data, skipDuplicates: true })
 }
 
-/** Stores a text as a new version, unless the latest one is the same. The caller has locked the text's row. */
+/** Stores a text as a new version, unless it has no `saveId` and the latest is the same. The caller has locked the text's row. */
 export async function saveVersion(
   tx: Tx,
   owner: VersionOwner,
@@ -70,7 +99,7 @@ export async function saveVersion(
   authorId: string | null,
 ): Promise<void> {
   const latest = await readTextAtRevision(tx, owner)
-  if (latest?.markdown === text.markdown && latest.fromBoard === (text.fromBoard ?? false)) return
+  if (!text.saveId && latest?.markdown === text.markdown && latest.fromBoard === (text.fromBoard ?? false)) return
   await createVersions(tx, [{ ...text, ...owner }], authorId)
   await pruneOldTextVersions(tx, { ...owner, formId: null }, maxVersions)
 }
@@ -161,10 +190,16 @@ export async function readLatestAutosave(
   tx: Tx,
   owner: VersionOwner,
   authorId: string,
-): Promise<{ id: string; markdown: string; revision: number; savedAt: string } | null> {
+): Promise<TextHistory['resumed']> {
   const row = await tx.textVersion.findFirst({ where: { ...owner, authorId, ...isUnsaved }, orderBy: latestFirst })
   if (!row) return null
-  return { id: row.id, markdown: row.markdown, revision: row.revision, savedAt: row.savedAt.toISOString() }
+  return {
+    id: row.id,
+    formId: row.formId,
+    markdown: row.markdown,
+    revision: row.revision,
+    savedAt: row.savedAt.toISOString(),
+  }
 }
 
 export async function hasVersion(tx: Tx, owner: VersionOwner, markdown: string): Promise<boolean> {

@@ -31,6 +31,32 @@ async function openNotes(page: Page, markdown: string) {
 
 const loaded = (page: Page) => expect(page.locator('.cm-editor')).toBeVisible()
 
+const textsOnDevice = (page: Page) =>
+  page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('quorum text ')).length)
+
+/** Saves the notes as another editor would. */
+async function saveElsewhere(page: Page, markdown: string, action = 'save'): Promise<void> {
+  const api = `/api${new URL(page.url()).pathname}`
+  const { notes } = await (await page.request.get(api)).json()
+  const data = { action, markdown, revision: notes.revision }
+  await expect(await page.request.post(api, { data, headers: { origin: new URL(page.url()).origin } })).toBeOK()
+}
+
+/** Presses a button whose request reaches the server, but whose answer is lost. Autosaves fail meanwhile. */
+async function pressAndLoseAnswer(page: Page, name: string): Promise<void> {
+  const lost = Promise.withResolvers<void>()
+  await page.route('**/organize/**', async (route) => {
+    const isSave = route.request().postData()?.includes('intent"')
+    if (isSave) await route.fetch()
+    await route.abort()
+    if (isSave) lost.resolve()
+  })
+  await press(page, name)
+  await lost.promise
+  await expect(page.locator('[data-action-pending]')).toHaveCount(0)
+  await page.unrouteAll({ behavior: 'wait' })
+}
+
 /** A field, with its fold open. */
 async function unfolded(page: Page, label: string) {
   const input = page.getByLabel(label, { exact: true })
@@ -146,6 +172,110 @@ test('what was typed offline is autosaved later, returns in another tab, and is 
   }
 })
 
+test('text that reached no autosave outlasts its tab, and keeps the revision that it was based on', async ({
+  page,
+  context,
+}) => {
+  const { organizer } = await openNotes(page, 'One\n\nBen said so\n\nThree')
+  await loaded(page)
+  await page.route('**/organize/**', (route) => route.abort())
+  await field(page).fill('One\n\nBen said so\n\nDrei')
+  await saveElsewhere(page, 'One\n\nThree', 'publish')
+  await page.close()
+
+  const later = await context.newPage()
+  await later.goto(organizer.replace('?edit=1', ''))
+  await expect(later.getByText('You have unsaved changes on this device.')).toBeVisible()
+  await openNotesEditor(later)
+  await loaded(later)
+  await expect(kept(later)).toBeVisible()
+  await expect(later.getByText('Autosaved.')).toBeVisible()
+  expect(await textsOnDevice(later)).toBe(0)
+
+  await context.setOffline(true)
+  await press(later, 'Save')
+  await expect(later.getByText('nothing was saved')).toBeVisible()
+  await context.setOffline(false)
+  await field(later).press('ControlOrMeta+End')
+  await later.keyboard.type('!')
+  await press(later, 'Save')
+  await expect(later.getByText('Someone else just saved these notes.')).toBeVisible()
+  await expect(typed(later)).toHaveValue('One\n\nDrei!')
+
+  await press(later, 'Save')
+  await expect(later.getByRole('article')).toContainText('Drei!')
+  await expect.poll(() => textsOnDevice(later)).toBe(0)
+})
+
+test('a save whose answer was lost counts as saved, so what is cut afterwards stays cut', async ({ page }) => {
+  await openNotes(page, 'One')
+  await loaded(page)
+  await field(page).fill('One\n\nTwo')
+  await pressAndLoseAnswer(page, 'Save draft')
+  await field(page).fill('One\n\nTwo and three')
+  await press(page, 'Save draft')
+  await expect(page.getByRole('article')).toContainText('Two and three')
+
+  await openNotesEditor(page)
+  await loaded(page)
+  await field(page).fill('One\n\nBen said so')
+  await pressAndLoseAnswer(page, 'Save draft')
+  await saveElsewhere(page, 'One')
+  await press(page, 'Save draft')
+  await expect(page.getByText('Someone else just saved these notes.')).toBeVisible()
+  await expect(typed(page)).toHaveValue('One')
+})
+
+test('a new page whose answer was lost is added once', async ({ page }) => {
+  const title = `Added once ${crypto.randomUUID()}`
+  await signInAs(page, 'organizer')
+  await page.goto('/organize/library/entries/new')
+  await page.getByLabel('Title').fill(title)
+  await page.getByLabel('Description').fill('A first try')
+  await pressAndLoseAnswer(page, 'Save draft')
+  await page.reload()
+  await expect(kept(page)).toBeVisible()
+  await page.getByLabel('Description').fill('A second try')
+  await press(page, 'Save draft')
+  await expect(page.getByRole('heading', { name: title })).toBeVisible()
+  const pages = await rowsOf(await siteDatabase(), 'SELECT "description" FROM "Entry" WHERE "title" = $1', [title])
+  expect(pages).toEqual([{ description: 'A second try' }])
+  await expect.poll(() => textsOnDevice(page)).toBe(0)
+})
+
+for (const answer of ['a success', 'a conflict'])
+  test(`the editor is locked for 20 seconds of a save, and ${answer} keeps what is typed later`, async ({ page }) => {
+    await page.clock.install()
+    await openNotes(page, 'One\n\nTwo')
+    await loaded(page)
+    if (answer === 'a conflict') await saveElsewhere(page, 'Uno\n\nTwo')
+    const arrival = Promise.withResolvers<void>()
+    await page.route('**/organize/**', async (route) => {
+      if (route.request().postData()?.includes('formId"') && !route.request().postData()?.includes('intent"'))
+        return route.abort()
+      await arrival.promise
+      await route.continue()
+    })
+    await field(page).fill('One\n\nDos')
+    await press(page, 'Save draft')
+    await expect(page.locator('[inert] .cm-editor')).toBeVisible()
+    await page.clock.fastForward(20_000)
+    await expect(page.locator('[inert] .cm-editor')).toHaveCount(0)
+    await field(page).fill('One\n\nDos y tres')
+    arrival.resolve()
+
+    if (answer === 'a success') await openNotesEditor(page)
+    else {
+      await expect(page.getByText('Someone else just saved these notes.')).toBeVisible()
+      await expect(typed(page)).toHaveValue('One\n\nDos y tres')
+      await press(page, 'Save draft')
+      await expect(typed(page)).toHaveValue('Uno\n\nDos y tres')
+    }
+    await expect(typed(page)).toHaveValue(/Dos y tres$/)
+    await press(page, 'Save draft')
+    await expect(page.getByRole('article')).toContainText('Dos y tres')
+  })
+
 test('one press of Discard ends a restored version and the other fields, in the tab and on the server', async ({
   page,
 }) => {
@@ -237,6 +367,23 @@ test('a note-taker finds the editor on the event’s page, and saves a draft', a
   await expect(page.getByText('An organizer decides who can read it.')).toBeVisible()
   await expect(page.getByRole('radio')).toHaveCount(0)
   await expect(page.getByRole('article')).toContainText('Said and done')
+
+  await test.step('text that only the device has can be copied once the notes are published', async () => {
+    await openNotesEditor(page)
+    await loaded(page)
+    await page.route('**/organize/**', (route) =>
+      route.request().method() === 'POST' ? route.abort() : route.continue(),
+    )
+    await field(page).fill('One more thing')
+    await rowsOf(database, `UPDATE "Notes" SET "status" = 'published', "publishedAt" = now() WHERE "eventId" = $1`, [
+      eventId,
+    ])
+    await page.reload()
+    await expect(page.getByLabel('Your unsaved text')).toHaveValue('One more thing')
+    await press(page, 'Discard changes')
+    await expect(page.getByLabel('Your unsaved text')).toHaveCount(0)
+    expect(await textsOnDevice(page)).toBe(0)
+  })
 })
 
 test('what was typed before the scripts arrived stays, and typing goes on at the cursor', async ({ page }) => {
@@ -321,6 +468,26 @@ for (const javaScriptEnabled of [true, false])
       await press(page, 'Save')
       await expect(page.getByText('Someone else just')).toHaveCount(0)
       expect(await (await request.get(address)).text()).toContain('Not for everyone')
+    })
+
+    test('where both changed the same lines, the saved text stays until you use your version', async ({ page }) => {
+      await openNotes(page, 'One\n\nBen said so\n\nThree\n\nFour')
+      if (javaScriptEnabled) await loaded(page)
+      await saveElsewhere(page, 'One\n\nThree\n\nVier')
+      await field(page).fill('One\n\nBen said so twice\n\nThree\n\nCuatro')
+      await press(page, 'Save draft')
+      const overlaps = page.getByRole('region', { name: 'You both changed these lines' }).getByRole('listitem')
+      await expect(overlaps).toHaveText([/Ben said so twice/, /Vier.*Cuatro/])
+      await expect(typed(page)).toHaveValue('One\n\nThree\n\nVier')
+      if (javaScriptEnabled) expect(await axeFindings(page)).toEqual([])
+
+      await field(page).fill('Zero\n\nOne\n\nThree\n\nVier')
+      await overlaps.last().getByRole('button', { name: 'Use my version' }).click()
+      await expect(overlaps).toHaveText([/Ben said so twice/])
+      await expect(typed(page)).toHaveValue('Zero\n\nOne\n\nThree\n\nCuatro')
+      await press(page, 'Save draft')
+      await expect(page.getByRole('article')).toContainText('Cuatro')
+      await expect(page.getByRole('article')).not.toContainText('Ben')
     })
 
     test('an organizer adds a photo, previews, compares a version and restores it', async ({ page }) => {

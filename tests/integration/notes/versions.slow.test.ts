@@ -4,6 +4,7 @@ import { setActionDone } from '#domains/notes/action-items/action-items'
 import {
   autosaveText,
   clearAutosaves,
+  findArrivedSave,
   getTextHistory,
   getTextVersion,
   mergeTypedWithSavedText,
@@ -34,7 +35,13 @@ type Subject = {
   revision: number
   ana: Actor
   bo: Actor
-  write: (actor: Actor, markdown: string, revision: number, how?: 'draft' | 'publish') => Promise<string>
+  write: (
+    actor: Actor,
+    markdown: string,
+    revision: number,
+    how?: 'draft' | 'publish',
+    saveId?: string,
+  ) => Promise<string>
   stored: () => Promise<{ markdown: string; status: string; revision: number }>
 }
 
@@ -43,8 +50,8 @@ const subjects: Record<string, () => Promise<Subject>> = {
     const { eventId, organizer: ana } = await aMeeting()
     valued(await startNotes(ana, eventId))
     const commands = { save: saveNotes, draft: saveNotesDraft, publish: publishNotes }
-    const write: Subject['write'] = async (actor, markdown, revision, how) =>
-      codeOf(await commands[how ?? 'save'](actor, eventId, { markdown, revision }))
+    const write: Subject['write'] = async (actor, markdown, revision, how, saveId) =>
+      codeOf(await commands[how ?? 'save'](actor, eventId, { markdown, revision, saveId }))
     await write(ana, start, 0)
     const stored = () => db().notes.findUniqueOrThrow({ where: { eventId } })
     return {
@@ -59,8 +66,8 @@ const subjects: Record<string, () => Promise<Subject>> = {
   'a page': async () => {
     const ana = await aMember('Olga', 'organizer')
     const { id } = valued(await createEntry(ana, { ...anEntry, markdown: start }, 'draft'))
-    const write: Subject['write'] = async (actor, markdown, revision, how) =>
-      codeOf(await saveEntry(actor, { id, revision }, { ...anEntry, markdown }, how ?? 'save'))
+    const write: Subject['write'] = async (actor, markdown, revision, how, saveId) =>
+      codeOf(await saveEntry(actor, { id, revision, saveId }, { ...anEntry, markdown }, how ?? 'save'))
     const stored = () => db().entry.findUniqueOrThrow({ where: { id } })
     return { ref: textRefOfLibraryPage(id), revision: 0, ana, bo: await aMember('Bo', 'organizer'), write, stored }
   },
@@ -147,12 +154,37 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
     const markdown = 'One\n\nTwo\n\nDrei'
     expect(await write(ana, markdown, revision)).toBe('edited-meanwhile')
     const merge = valued(await mergeTypedWithSavedText(ana, ref, { markdown, revision }))
-    expect(merge).toMatchObject({ markdown: 'Uno\n\nDos\n\nDrei', outcome: 'merged' })
+    expect(merge).toMatchObject({ markdown: 'Uno\n\nDos\n\nDrei', overlaps: [] })
     await db().textVersion.deleteMany()
     expect(valued(await mergeTypedWithSavedText(ana, ref, { markdown, revision }))).toMatchObject({
-      markdown,
-      outcome: 'separate',
+      markdown: 'Uno\n\nDos\n\nThree',
+      overlaps: [{ at: 0, mine: markdown.split('\n') }],
     })
+  })
+
+  it('keeps a line out of a resumed autosave once it was saved and cut', async () => {
+    const { ref, revision, ana, bo, write } = await aSubject()
+    await write(ana, `${start}\nBen said so`, revision)
+    await write(bo, start, revision + 1)
+    const typed = { markdown: `${start}\nBen said so\nFour`, revision }
+    expect(valued(await mergeTypedWithSavedText(ana, ref, typed))).toMatchObject({
+      markdown: `${start}\nFour`,
+      overlaps: [{ saved: [], mine: ['Ben said so'] }],
+    })
+  })
+
+  it.each([start, 'Changed'])('finds a save by its id, for its author alone (%#)', async (markdown) => {
+    const { ref, revision, ana, bo, write } = await aSubject()
+    const ids = { saveId: newId(), sentIds: [newId(), newId()] }
+    expect(await findArrivedSave(ana, ref, ids)).toBeNull()
+
+    await write(ana, markdown, revision, 'draft', ids.sentIds[0])
+    expect(await write(ana, markdown, revision + 1, 'draft', ids.sentIds[0])).toBe('ok')
+    expect(await findArrivedSave(ana, ref, ids)).toMatchObject({ revision: revision + 1 })
+    expect(await findArrivedSave(bo, ref, ids)).toBeNull()
+
+    await autosaveText(ana, ref, { ...ids, formId: newId(), markdown: 'More', revision })
+    expect((await getTextHistory(ana, ref)).resumed).toMatchObject({ revision: revision + 1 })
   })
 
   it('never publishes with "Save draft", whichever revision the form has', async () => {

@@ -3,11 +3,19 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
 import { NotesNotStarted } from '#components/notes/notes-not-started.tsx'
 import { OpenBoardNotice } from '#components/notes/open-board.tsx'
-import { OrganizersOnlyNotice } from '#components/notes/review/organizers-only-notice.tsx'
+import { UnsavedNotes } from '#components/notes/review/unsaved-notes.tsx'
 
 it('shows a note-taker their unsaved text after an organizer has published the notes', () => {
   const shown = (resumed: { markdown: string } | null) =>
-    renderToStaticMarkup(createElement(OrganizersOnlyNotice, { isShared: false, unsaved: resumed?.markdown }))
+    renderToStaticMarkup(
+      createElement(UnsavedNotes, {
+        who: 'nora',
+        eventId: 'may',
+        mayEdit: false,
+        saved: {},
+        autosaved: resumed?.markdown,
+      }),
+    )
   expect(shown({ markdown: 'My write-up' })).toMatch(/<textarea[^>]* readOnly[^>]*>My write-up<\/textarea>/)
   expect(shown(null)).not.toContain('<textarea')
 })

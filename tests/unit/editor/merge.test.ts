@@ -1,24 +1,44 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareTexts, mergeListFields, mergeTexts } from '#domains/site/rules-text-versions'
+import { mergeListFields, mergeTexts, withMyLines } from '#domains/site/rules-merge-texts'
+import { compareTexts } from '#domains/site/rules-text-versions'
 
 /** Each letter is a line. */
 const text = (letters: string) => [...letters].join('\n')
 
 describe('merging two texts', () => {
   it.each([
-    ['changes to different lines', 'abc', 'Abc', 'abC', 'AbC', false],
-    ['changes to neighboring lines', 'abc', 'Abc', 'aBc', 'ABc', false],
-    ['a deletion and an addition', 'abc', 'ac', 'abcd', 'acd', false],
-    ['the same change twice', 'abc', 'aBc', 'aBc', 'aBc', false],
-    ['an addition that holds the other', 'a', 'ab', 'abc', 'abc', false],
-    ['a change to a deleted line', 'abc', 'ac', 'aBc', 'aBc', false],
-    ['an addition among deleted lines', 'abcd', 'abXcd', 'ad', 'aXd', false],
-    ['two changes to one line', 'abc', 'aXc', 'aYc', 'aXYc', true],
-    ['two additions at the end', 'a', 'aX', 'aY', 'aXY', true],
-    ['two beginnings', '', 'X', 'Y', 'XY', true],
-  ])('joins %s', (_what, base, theirs, mine, merged, overlaps) => {
-    expect(mergeTexts(text(base), text(theirs), text(mine))).toEqual({ text: text(merged), overlaps })
+    ['changes to different lines', 'abc', 'Abc', 'abC', 'AbC'],
+    ['changes to neighboring lines', 'abc', 'Abc', 'aBc', 'ABc'],
+    ['a deletion and an addition', 'abc', 'ac', 'abcd', 'acd'],
+    ['a deletion and a change to its neighbor', 'abc', 'ac', 'abC', 'aC'],
+    ['a change and an addition above it', 'ab', 'aB', 'aXb', 'aXB'],
+    ['the same change twice', 'abc', 'aBc', 'aBc', 'aBc'],
+    ['an addition that holds the saved one', 'a', 'ab', 'abc', 'abc'],
+    ['an addition that the saved one holds', 'a', 'abc', 'ab', 'abc'],
+    ['two additions at the end', 'a', 'aX', 'aY', 'aXY'],
+    ['two beginnings', '', 'X', 'Y', 'XY'],
+  ])('joins %s', (_what, base, saved, mine, merged) => {
+    expect(mergeTexts(text(base), text(saved), text(mine))).toEqual({ text: text(merged), overlaps: [] })
+  })
+
+  it.each([
+    ['a change to a cut line', 'abc', 'ac', 'aBc', 'ac', 'aBc'],
+    ['an addition among cut lines', 'abcd', 'ad', 'abXcd', 'ad', 'abXcd'],
+    ['the deletion of a changed line', 'abc', 'aBc', 'ac', 'aBc', 'ac'],
+    ['a second change to one line', 'abc', 'aXc', 'aYc', 'aXc', 'aYc'],
+    ['a cut line that has moved', 'abcde', 'acde', 'acdeb', 'acde', 'acdeb'],
+  ])('keeps the saved lines, and offers %s', (_what, base, saved, mine, merged, used) => {
+    const result = mergeTexts(text(base), text(saved), text(mine))
+    expect(result.text).toBe(text(merged))
+    expect(result.overlaps.map((overlap) => withMyLines(result.text, overlap))).toEqual([text(used)])
+  })
+
+  it('only offers a line that was saved and cut again since the base', () => {
+    expect(mergeTexts('a', 'a', text('aXY'), [text('aX')])).toEqual({
+      text: text('aY'),
+      overlaps: [{ at: 1, saved: [], mine: ['X'] }],
+    })
   })
 
   const edits = fc.array(fc.constantFrom('keep', 'keep', 'delete', 'change', 'add'), { minLength: 8, maxLength: 8 })
@@ -26,21 +46,27 @@ describe('merging two texts', () => {
   const edited = (plan: string[], who: string) =>
     base.flatMap((line, at) => ({ keep: [line], change: [who + at], add: [line, who + at] })[plan[at] ?? ''] ?? [])
 
-  it('keeps each new line in order, and no line that either has removed', async () => {
+  it('keeps each saved change, brings back no cut line, and has or offers each of my new lines', async () => {
     await fc.assert(
-      fc.property(edits, edits, (one, other) => {
-        const [theirs, mine] = [edited(one, 'T'), edited(other, 'M')]
-        const merged = mergeTexts(base.join('\n'), theirs.join('\n'), mine.join('\n')).text.split('\n')
-        const staying = (line: string) => !base.includes(line) || (theirs.includes(line) && mine.includes(line))
-        for (const side of [theirs, mine])
-          expect(merged.filter((line) => side.includes(line))).toEqual(side.filter(staying))
+      fc.property(edits, edits, fc.nat(7), (one, other, turn) => {
+        const [saved, unmoved] = [edited(one, 'T'), edited(other, 'M')]
+        const mine = [...unmoved.slice(turn), ...unmoved.slice(0, turn)]
+        const { text, overlaps } = mergeTexts(base.join('\n'), saved.join('\n'), mine.join('\n'))
+        const merged = text.split('\n')
+        const isNew = (line: string) => !base.includes(line)
+
+        expect(merged.filter((line) => line.startsWith('T'))).toEqual(saved.filter(isNew))
+        expect(merged.filter((line) => !isNew(line) && !saved.includes(line))).toEqual([])
+        expect([...merged, ...overlaps.flatMap(({ mine }) => mine)]).toEqual(expect.arrayContaining(mine.filter(isNew)))
+        for (const { at, saved } of overlaps) expect(merged.slice(at, at + saved.length)).toEqual(saved)
       }),
+      { numRuns: 1_000 },
     )
   })
 
-  it('keeps both of two long texts that have nothing in common', () => {
-    const [first = '', theirs = '', mine = ''] = ['a', 'b', 'c'].map((letter) => text(letter.repeat(3_000)))
-    expect(mergeTexts(first, theirs, mine).text).toBe(`${theirs}\n${mine}`)
+  it('keeps the saved one of two long texts that have nothing in common', () => {
+    const [first = '', saved = '', mine = ''] = ['a', 'b', 'c'].map((letter) => text(letter.repeat(20_000)))
+    expect(mergeTexts(first, saved, mine)).toMatchObject({ text: saved, overlaps: [{ mine: mine.split('\n') }] })
   })
 })
 
@@ -51,7 +77,7 @@ describe('merging lists', () => {
       { title: 'Coffee', photos: 'one\ntwo' },
     ]
     expect(mergeListFields(opened, theirs, { title: 'Tea', photos: 'one\r\nthree' })).toEqual({
-      photos: 'one\ntwo\nthree',
+      photos: { text: 'one\ntwo\nthree', overlaps: [] },
     })
   })
 

@@ -10,10 +10,11 @@ import { resolveLinks, suggestLinkTargets } from '#domains/resources/mentions/qu
 import { type Bytes, resizePictureForStorage } from '#domains/site/pictures/queries'
 import { createPicture } from '#domains/site/pictures/store'
 import { getSite } from '#domains/site/queries'
+import { type MergedText, mergeTexts, type Overlap } from '#domains/site/rules-merge-texts'
 import {
   compareTexts,
   type DiffBlock,
-  mergeTexts,
+  linesOf,
   type TextHistory,
   type VersionItem,
 } from '#domains/site/rules-text-versions'
@@ -24,9 +25,11 @@ import {
   listVersions,
   markAutosavesSetAside,
   type OwnAutosaves,
+  readArrivedSave,
   readGeneratedNotesDrafts,
   readLatestAutosave,
   readTextAtRevision,
+  readTextsAfterRevision,
   readVersion,
   type VersionOwner,
 } from '#domains/site/store-text-versions'
@@ -40,7 +43,13 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { offsetsAround } from '#lib/time/zone-rules'
 import { t } from '#lib/translation/t'
 import { loadNotesForEditor } from './commands.ts'
-import { type AutosaveInput, buildWithdrawnLineFilters, type TextRef, type WithdrawnLineFilters } from './rules.ts'
+import {
+  type AutosaveInput,
+  buildWithdrawnLineFilters,
+  type SaveIds,
+  type TextRef,
+  type WithdrawnLineFilters,
+} from './rules.ts'
 
 /** Stores the text that the actor is typing, visible only to them. Never changes the saved text. */
 export async function autosaveText(actor: Actor, ref: TextRef, input: AutosaveInput): Promise<Result<null>> {
@@ -59,7 +68,9 @@ async function storeAutosave(
     const { owner, editorId: authorId, saved } = text.value
     if (!owner) return fail('invalid', 'no-autosave', t('Only notes and library pages are saved as you type.'))
 
-    const { formId, markdown, revision, addedIds } = input
+    const { formId, markdown, addedIds } = input
+    const arrived = await readArrivedSave(tx, owner, authorId, idsOf(input))
+    const revision = Math.max(input.revision, arrived?.revision ?? 0)
     if (owner.notesId && addedIds) await markItemsTaken(tx, owner.notesId, addedIds)
 
     await deleteAutosaves(tx, authorId, input)
@@ -74,6 +85,15 @@ async function storeAutosave(
       })
     return ok(null)
   })
+}
+
+const idsOf = ({ saveId, sentIds = [] }: SaveIds): string[] => (saveId ? [...sentIds, saveId] : sentIds)
+
+/** The latest save of a form that has arrived, although the form never heard so. Its text is then based on that save. */
+export async function findArrivedSave(actor: Actor, ref: TextRef, ids: SaveIds): ReturnType<typeof readArrivedSave> {
+  const text = await loadEditableText(db(), actor, ref)
+  if (!text.ok || !text.value.owner) return null
+  return readArrivedSave(db(), text.value.owner, text.value.editorId, idsOf(ids))
 }
 
 /** Deletes a saved or discarded form's autosaves. Those from other tabs move to the version history. Idempotent. */
@@ -97,11 +117,16 @@ export async function restoreVersion(
 ): Promise<Result<string>> {
   const found = await getTextVersion(actor, ref, id)
   if (!found.ok) return found
+  const stored = await keepTypedAsVersion(actor, ref, typed)
+  return stored.ok ? ok(found.value.markdown) : stored
+}
+
+/** Adds the editor's text to the actor's own versions, before something replaces lines of it. */
+export async function keepTypedAsVersion(actor: Actor, ref: TextRef, typed: AutosaveInput): Promise<Result<null>> {
   const text = await loadEditableText(db(), actor, ref)
   const isInHistory = text.ok && text.value.owner && (await hasVersion(db(), text.value.owner, typed.markdown))
-  // Store the current text under a new form id, or the form's next autosave would overwrite it.
-  const stored = isInHistory ? ok(null) : await storeAutosave(actor, ref, { ...typed, formId: newId() }, true)
-  return stored.ok ? ok(found.value.markdown) : stored
+  // Under a new form id, or the form's next autosave would overwrite it.
+  return isInHistory ? ok(null) : storeAutosave(actor, ref, { ...typed, formId: newId() }, true)
 }
 
 /** Stores a picture for a text and returns its URL. The picture becomes public when the text does. */
@@ -184,11 +209,8 @@ export async function getTextVersion(
   return ok({ ...found, markdown: (await readWithdrawnBoardTextFilters(text.value)).fromVersion(found.markdown) })
 }
 
-/**
- * The result of a three-way merge. `changes` are the other person's edits. `outcome` is `separate` if the common base
- * version is gone: then `markdown` is the typed text, and `changes` is the diff from it to the saved text.
- */
-export type Merge = { markdown: string; changes: DiffBlock[]; outcome: 'merged' | 'overlapping' | 'separate' }
+/** A typed text with the other editors' `changes` in it. */
+export type Merge = { markdown: string; changes: DiffBlock[]; overlaps: Overlap[] }
 
 /** Merges the changes that others have saved since `revision` into a typed text. Saves nothing. */
 export async function mergeTypedWithSavedText(
@@ -201,16 +223,33 @@ export async function mergeTypedWithSavedText(
   const { owner, saved } = text.value
   const base = owner && (await readTextAtRevision(db(), owner, typed.revision))
   const { fromTyped, fromVersion } = await readWithdrawnBoardTextFilters(text.value)
-  const unnamed = await withoutErasedOwners(owner, typed.markdown)
-  const mine = fromTyped(unnamed)
-  if (base === null) return ok({ markdown: mine, changes: compareTexts(mine, saved), outcome: 'separate' })
+  const mine = await withoutErasedOwners(owner, typed.markdown)
+  // Trimmed like the typed text: a generated draft ends with a line break.
+  const theirs = saved.trim()
+
   // A generated draft is empty while its board is reopened. Don't merge it, or the typed text would be deleted.
-  if (base.fromBoard && saved === '') return ok({ markdown: mine, changes: [], outcome: 'merged' })
-  // Trim both texts to match the typed one, which is trimmed: a generated draft ends with a line break.
-  const [before, theirs] = [base.markdown.trim(), saved.trim()]
-  const { text: merged, overlaps } = mergeTexts(before, theirs, unnamed)
-  const changes = compareTexts(fromVersion(before), theirs)
-  return ok({ markdown: fromTyped(merged), changes, outcome: overlaps ? 'overlapping' : 'merged' })
+  if (base?.fromBoard && saved === '') return ok({ markdown: fromTyped(mine), changes: [], overlaps: [] })
+  // Without the base, no one knows who changed what.
+  if (!owner || !base) {
+    const overlaps = [{ at: 0, saved: linesOf(theirs), mine: linesOf(mine) }]
+    return ok({ ...withoutWithdrawnLines({ text: theirs, overlaps }, fromTyped), changes: [] })
+  }
+
+  const before = base.markdown.trim()
+  const merged = mergeTexts(before, theirs, mine, await readTextsAfterRevision(db(), owner, typed.revision))
+  return ok({ ...withoutWithdrawnLines(merged, fromTyped), changes: compareTexts(fromVersion(before), theirs) })
+}
+
+function withoutWithdrawnLines(merged: MergedText, filter: (text: string) => string): Omit<Merge, 'changes'> {
+  const countKept = (lines: string[]) => filter([...lines, ''].join('\n')).split('\n').length - 1
+  const overlaps = merged.overlaps
+    .map(({ at, saved, mine }) => ({
+      at: countKept(linesOf(merged.text).slice(0, at)),
+      saved,
+      mine: linesOf(filter(mine.join('\n'))),
+    }))
+    .filter(({ saved, mine }) => saved.join('\n').trim() !== mine.join('\n').trim())
+  return { markdown: filter(merged.text), overlaps }
 }
 
 /** Erasing a person also changes the version that a merge starts from, so their name would pass for the editor's own words. */

@@ -15,6 +15,7 @@ export async function updateNotesWithHistory(
   before: store.SavedNotes,
   change: store.NotesChange & { text: Rendered },
   authorId: string | null,
+  saveId?: string,
 ): Promise<boolean> {
   // The old text counts too: it can be older than the list, or than an item with the same words.
   // Read before the update, which deletes the old words of rewritten lines that the new text lacks.
@@ -24,7 +25,7 @@ export async function updateNotesWithHistory(
 
   await markItemsTaken(tx, eventId, takenIds)
 
-  const after = { markdown: change.text.markdown, revision: before.revision + 1, updatedAt: change.now }
+  const after = { markdown: change.text.markdown, revision: before.revision + 1, updatedAt: change.now, saveId }
   await saveVersion(tx, versionOwnerOf(eventId), before, null)
   await saveVersion(tx, versionOwnerOf(eventId), after, authorId)
   return true

@@ -177,7 +177,7 @@ async function saveNotesWithIntent(
     if (!change.ok) return change
 
     const authorId = actor.kind === 'member' ? actor.id : null
-    const isSaved = await updateNotesWithHistory(tx, eventId, notes, change.value, authorId)
+    const isSaved = await updateNotesWithHistory(tx, eventId, notes, change.value, authorId, input.saveId)
     if (!isSaved) return editConflict(t('Someone else just saved these notes.'))
 
     if (input.addedIds) await markItemsTaken(tx, eventId, input.addedIds)

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { addedIds } from '#domains/notes/schema'
+import { addedIds, idList } from '#domains/notes/schema'
 import { type BoardNotes, buildNotesDraftMarkdown, closingTextsOf } from '#domains/notes/text/rules'
 import {
   dueSuffix,
@@ -76,9 +76,17 @@ export const linkNameBody = z.object({ typed: prose(tField('The name'), 140, 'on
 
 export const autosaveIds = z.object({ formId: id, resumedId: optional(id) })
 
+/** `saveId` names the values that a form sends, and `sentIds` those that it sent before. Without scripts, both are missing. */
+export const saveIds = z.object({
+  saveId: optional(id),
+  sentIds: idList.transform((ids) => ids?.slice(-100)).optional(),
+})
+export type SaveIds = z.output<typeof saveIds>
+
 export const autosaveBody = z.object({
   ...markdownBody.shape,
   ...autosaveIds.shape,
+  ...saveIds.shape,
   revision: revisionNumber,
   addedIds,
 })

@@ -44,6 +44,7 @@ export async function createEntry(
   actor: Actor,
   typed: EntryInput,
   intent: EntryIntent,
+  saveId?: string,
 ): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const input = await withoutSecretLinks(db(), typed)
@@ -55,7 +56,7 @@ export async function createEntry(
 
     const id = newId()
     const publishedAt = intent === 'publish' ? await readDatabaseTime(tx) : null
-    const slug = await insertEntry(tx, { ...toEntryText(input, text.value), id, publishedAt }, authorOf(actor))
+    const slug = await insertEntry(tx, { ...toEntryText(input, text.value), id, publishedAt }, authorOf(actor), saveId)
     await recordAuditEntry(tx, actor, { act: 'entry-created', subject: 'library', subjectId: id })
     if (publishedAt) await recordAuditEntry(tx, actor, { act: 'entry-published', subject: 'library', subjectId: id })
     return ok({ id, slug })
@@ -85,12 +86,12 @@ const authorOf = (actor: Actor) => (actor.kind === 'member' ? actor.id : null)
 const versionOwnerOf = (entryId: string) => ({ notesId: null, entryId })
 
 /** Inserts a library page with the first free slug, stores its first version, and returns the slug. */
-async function insertEntry(tx: Tx, entry: EntryToStore, authorId: string | null): Promise<string> {
+async function insertEntry(tx: Tx, entry: EntryToStore, authorId: string | null, saveId?: string): Promise<string> {
   const wanted = entry.slug ?? librarySlugOf(entry.title)
   let slug = wanted
   for (let attempt = 2; !(await store.createEntry(tx, { ...entry, slug })); attempt++)
     slug = numberedSlug(wanted, attempt)
-  const first = { markdown: entry.text.markdown, revision: 0, updatedAt: await readDatabaseTime(tx) }
+  const first = { markdown: entry.text.markdown, revision: 0, updatedAt: await readDatabaseTime(tx), saveId }
   await saveVersion(tx, versionOwnerOf(entry.id), first, authorId)
   return slug
 }
@@ -101,10 +102,11 @@ async function updateLibraryPageWithHistory(
   before: EntryForEditor & { updatedAt: Date },
   change: store.EntryChange,
   authorId: string | null,
+  saveId?: string,
 ): Promise<string | null> {
   const names = await slugAndTitlesAfterRename(tx, before, change.content.title)
   if (!(await store.updateEntry(tx, before.id, before.revision, { ...change, ...names }))) return null
-  const after = { markdown: change.content.text.markdown, revision: before.revision + 1, updatedAt: change.now }
+  const after = { markdown: change.content.text.markdown, revision: before.revision + 1, updatedAt: change.now, saveId }
   await saveVersion(tx, versionOwnerOf(before.id), before, null)
   await saveVersion(tx, versionOwnerOf(before.id), after, authorId)
   return names.slug ?? before.slug
@@ -136,7 +138,7 @@ async function slugAndTitlesAfterRename(
  */
 export async function saveEntry(
   actor: Actor,
-  which: { id: string; revision: number },
+  which: { id: string; revision: number; saveId?: string | undefined },
   typed: EntryInput | null,
   intent: EntryIntent,
 ): Promise<Result<{ slug: string }>> {
@@ -169,7 +171,7 @@ export async function saveEntry(
       ...(status && { status }),
       ...(isFirst && { publishedAt: now }),
     }
-    const slug = await updateLibraryPageWithHistory(tx, entry, change, authorOf(actor))
+    const slug = await updateLibraryPageWithHistory(tx, entry, change, authorOf(actor), which.saveId)
     if (slug === null) return editConflict(t('Someone else just saved this page.'))
     await recordAuditEntry(tx, actor, { act: auditActionByIntent[intent], subject: 'library', subjectId: which.id })
     return ok({ slug })

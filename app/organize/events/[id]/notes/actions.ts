@@ -4,8 +4,10 @@ import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/_shared/run-form'
 import {
+  basedOnArrivedSave,
   handleEditorButton,
   mergeFormAfterEditConflict,
+  oldestRevisionOf,
   redirectAfterTextSave,
   redirectAndResetForms,
 } from '#app/organize/editor-action-helpers'
@@ -55,7 +57,8 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
 
   const { eventId } = which.value
   const text = textRefOf(eventId)
-  const { values, failure: badPhoto } = await storeUploadedPhotos(text, form)
+  const { values: sent, failure: badPhoto } = await storeUploadedPhotos(text, form)
+  const values = await basedOnArrivedSave(text, sent)
 
   const step = await handleEditorButton(text, values, paths.organizeNotesEditor(eventId))
   if (step) return { ...step, failure: step.failure ?? badPhoto }
@@ -99,6 +102,7 @@ async function leaveIfTextIsUnsaved(eventId: string): Promise<void> {
 async function trySaving(eventId: string, intent: keyof typeof commands, values: FormValues): Promise<Failure | null> {
   const input = parse(notesForm, {
     ...values,
+    revision: oldestRevisionOf(values),
     board: changedPrivacySettings(values),
     photos: values.photos === undefined ? undefined : picturesIn(values.photos),
   })

@@ -1,8 +1,10 @@
 import { Pencil } from 'lucide'
 import type { ReactNode } from 'react'
+import { notesToFormValues } from '#components/notes/notes-form-values.ts'
 import { NotesDocument } from '#components/notes/review/notes-document.tsx'
 import { OrganizersOnlyNotice } from '#components/notes/review/organizers-only-notice.tsx'
 import { ReviewWarnings } from '#components/notes/review/review-warnings.tsx'
+import { UnsavedNotes } from '#components/notes/review/unsaved-notes.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { getNotesTextForReaders } from '#domains/notes/queries-text-for-readers'
@@ -16,14 +18,23 @@ export async function Review({ page, isRecapOpen }: PageProp & { isRecapOpen: bo
   const { loaded, event, notes, record, mayEdit } = page
   const { tree, others } = await getNotesTextForReaders({ ...notes, event })
   const isDraft = notes.visibility === 'draft'
+  const unsaved = (
+    <UnsavedNotes
+      who={page.actor.id}
+      eventId={event.id}
+      mayEdit={mayEdit}
+      saved={notesToFormValues(notes)}
+      autosaved={page.history.resumed?.markdown}
+    />
+  )
 
   return (
     <>
       {mayEdit ? <ReviewWarnings {...{ loaded, notes, record }} /> : null}
+      {mayEdit ? unsaved : null}
       {isDraft ? <Decision page={page} /> : <Result page={page} />}
-      {mayEdit ? null : (
-        <OrganizersOnlyNotice isShared={notes.visibility === 'shared'} unsaved={page.history.resumed?.markdown} />
-      )}
+      {mayEdit ? null : <OrganizersOnlyNotice isShared={notes.visibility === 'shared'} />}
+      {mayEdit ? null : unsaved}
       <NotesDocument
         title={event.title}
         extras={notes.extras}

@@ -2,9 +2,11 @@
 
 import { refresh } from 'next/cache'
 import {
+  basedOnArrivedSave,
   formValuesAfterUnpublishing,
   handleEditorButton,
   mergeFormAfterEditConflict,
+  oldestRevisionOf,
   redirectAfterTextSave,
 } from '#app/organize/editor-action-helpers'
 import type { TextFormState } from '#components/editor/editor-form-state.ts'
@@ -18,6 +20,7 @@ import { getEntryForEditor } from '#domains/resources/queries'
 import { currentActor } from '#lib/http/current-request'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction } from '#lib/http/run-server-action'
+import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { revisionNumber } from '#lib/text/schemas'
@@ -27,7 +30,9 @@ const done = { draft: 'saved', save: 'saved', publish: 'entry-published', withdr
 
 /** Saves a library page and, depending on the button, publishes or unpublishes it. */
 export async function writeEntry(_before: TextFormState, form: FormData): Promise<TextFormState> {
-  const values = formValues(form)
+  const sent = formValues(form)
+  const values = await basedOnArrivedSave(textRefOfLibraryPage(sent.id ?? ''), sent)
+  const saveId = values.saveId && isId(values.saveId) ? values.saveId : undefined
   const id = values.id ?? ''
   const list = returnPath.parse(values.list)
   const step = await handleEditorButton(textRefOfLibraryPage(id), values, paths.organizeEntry(id, list))
@@ -39,7 +44,7 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
   const input = parse(entryBody, values)
   if (!input.ok) return refused(input.failure)
   if (id === 'new') {
-    const made = await runAction((actor) => createEntry(actor, input.value, intent))
+    const made = await runAction((actor) => createEntry(actor, input.value, intent, saveId))
     if (!made.ok) return refused(made.failure)
     // The call below discards an autosave. Pass the created page's id, because the autosave under the id "new" may
     // belong to another new page in another tab.
@@ -50,9 +55,11 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
       done[intent],
     )
   }
-  const revision = parse(revisionNumber, values.revision)
+  const revision = parse(revisionNumber, oldestRevisionOf(values))
   if (!revision.ok) return refused(revision.failure)
-  const saved = await runAction((actor) => saveEntry(actor, { id, revision: revision.value }, input.value, intent))
+  const saved = await runAction((actor) =>
+    saveEntry(actor, { id, revision: revision.value, saveId }, input.value, intent),
+  )
   const next = list ?? paths.organizeEntry(id)
   if (saved.ok) return redirectAfterTextSave(textRefOfLibraryPage(id), values, next, done[intent])
   const answer = await refused(saved.failure)
