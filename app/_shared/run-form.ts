@@ -1,5 +1,6 @@
+import { refresh } from 'next/cache'
 import type { z } from 'zod'
-import { type FormState, type FormValues, formValues } from '#components/ui/form/form-state.ts'
+import { type FormState, type FormValues, formValues, initialFormState } from '#components/ui/form/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
 import { currentActor } from '#lib/http/current-request'
 import { parse } from '#lib/http/handler/parse-with-schema'
@@ -38,4 +39,10 @@ export async function runForm<Input, Value>(
   if (!conflict) return refused({ failure, values }, input.value)
   const { values: changed, ...differences } = conflict
   return { failure: { ...failure, ...differences }, values: { ...values, ...changed } }
+}
+
+/** The `done` of a switch, which shows its own result. A redirect would move the page, and drop its focus and typed text. */
+export function stayOnPage(): FormState {
+  refresh()
+  return initialFormState
 }

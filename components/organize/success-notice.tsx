@@ -52,7 +52,6 @@ const successMessages = perLanguage(() => ({
   'subscription-ended': t('They get no more emails about new events. They’re still a member.'),
   'mails-tried': t('We’re trying the waiting emails now. Reload this page in a moment to see how it went.'),
   'mails-resent': t('We’re sending the failed emails again.'),
-  'reminder-switched': t('Saved. It applies to all events from now on.'),
   'address-allowed': t('That email address gets our emails again.'),
   'webhook-added': t('Added. Send a test to see whether it works.'),
   'webhook-removed': t('Removed. It won’t hear from this site anymore.'),

@@ -6,6 +6,7 @@ import { t } from '#lib/translation/t'
 import { BusyDots } from './busy-dots.tsx'
 import { Button } from './button.tsx'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
+import { ignoreEarlyPress } from './ignore-early-press.ts'
 import { useNativeSubmitPending } from './use-native-submit-pending.ts'
 import { usePendingActionMark } from './use-pending-action-mark.ts'
 
@@ -72,6 +73,7 @@ export function ConfirmButton({
         aria-labelledby={`${id}-question`}
         aria-describedby={`${id}-text`}
         className="question"
+        onClickCapture={ignoreEarlyPress}
       >
         <h2 id={`${id}-question`} className="text-title wrap-anywhere">
           {question}
@@ -79,7 +81,7 @@ export function ConfirmButton({
         <p id={`${id}-text`} className="mt-3 text-muted">
           {text}
         </p>
-        <div className="mt-6 flex flex-wrap gap-3">
+        <div className="answers mt-6 flex flex-wrap gap-3">
           <button
             type="submit"
             ref={submitter}

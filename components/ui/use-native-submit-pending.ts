@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
 
-/** Whether the button started a form submission that loads a new page. Another submission ends that, as does Back. */
+/** Whether the button started a form submission that loads a new page. Another submission ends that, as do Back and Stop. */
 export function useNativeSubmitPending(): [RefObject<HTMLButtonElement | null>, boolean] {
   const button = useRef<HTMLButtonElement>(null)
   const [leaving, setLeaving] = useState(false)
@@ -11,13 +11,11 @@ export function useNativeSubmitPending(): [RefObject<HTMLButtonElement | null>, 
       const own = event.target === button.current?.form && (event.submitter ?? button.current) === button.current
       if (!event.defaultPrevented) setLeaving(own)
     }
-    const handlePageShow = (): void => setLeaving(false)
-    window.addEventListener('submit', handleSubmit)
-    window.addEventListener('pageshow', handlePageShow)
-    return () => {
-      window.removeEventListener('submit', handleSubmit)
-      window.removeEventListener('pageshow', handlePageShow)
-    }
+    const stop = new AbortController()
+    window.addEventListener('submit', handleSubmit, stop)
+    // From lib/http/second-press-script.ts.
+    window.addEventListener('form-stopped', () => setLeaving(false), stop)
+    return () => stop.abort()
   }, [])
   return [button, leaving]
 }

@@ -4,7 +4,7 @@ import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { forgetCurrentBrowser } from '#app/_shared/forget-current-browser'
-import { runForm } from '#app/_shared/run-form'
+import { runForm, stayOnPage } from '#app/_shared/run-form'
 import type { ResendState } from '#components/people/address/resend-email-change-form.tsx'
 import type { ProfileState } from '#components/people/profile-form.tsx'
 import { type FormState, type FormValues, formValues } from '#components/ui/form/form-state.ts'
@@ -86,7 +86,7 @@ export async function callOffAddress(): Promise<void> {
 export async function switchInvitations(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, subscriptionSwitch, {
     command: (actor, { to }) => setOwnSubscription(actor, to),
-    done: () => redirectToSettingsSection('invitations'),
+    done: stayOnPage,
   })
 }
 
@@ -94,7 +94,7 @@ export async function switchInvitations(_before: FormState, form: FormData): Pro
 export async function switchReminders(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, onOrOffBody, {
     command: (actor, { to }) => setOwnWantsReminders(actor, to === 'on'),
-    done: () => redirectToSettingsSection('reminders'),
+    done: stayOnPage,
   })
 }
 
@@ -102,7 +102,7 @@ export async function switchReminders(_before: FormState, form: FormData): Promi
 export async function switchRegular(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, regularSwitch, {
     command: (actor, { seriesId, to }) => setOwnRegularStatus(actor, seriesId, to),
-    done: () => redirectToSettingsSection('series'),
+    done: stayOnPage,
   })
 }
 
@@ -110,7 +110,7 @@ export async function switchRegular(_before: FormState, form: FormData): Promise
 export async function switchStoppedSeries(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, stopSeriesBody, {
     command: setOwnSeriesStopped,
-    done: () => redirectToSettingsSection('stop-series'),
+    done: stayOnPage,
   })
 }
 
@@ -118,7 +118,7 @@ export async function switchStoppedSeries(_before: FormState, form: FormData): P
 export async function switchFindable(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, onOrOffBody, {
     command: (actor, { to }) => setOwnSearchVisibility(actor, to === 'on'),
-    done: () => redirectToSettingsSection('search'),
+    done: stayOnPage,
   })
 }
 
@@ -126,7 +126,7 @@ export async function switchFindable(_before: FormState, form: FormData): Promis
 export async function switchAlwaysNamed(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, onOrOffBody, {
     command: (actor, { to }) => setOwnAlwaysNamed(actor, to === 'on'),
-    done: () => redirectToSettingsSection('named'),
+    done: stayOnPage,
   })
 }
 

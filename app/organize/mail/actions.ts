@@ -1,7 +1,7 @@
 'use server'
 
 import { redirect } from 'next/navigation'
-import { runForm } from '#app/_shared/run-form'
+import { runForm, stayOnPage } from '#app/_shared/run-form'
 import type { FormState } from '#components/ui/form/form-state.ts'
 import { setReminderEnabled } from '#domains/events/reminders/commands'
 import { siteReminderSwitch } from '#domains/events/reminders/schema'
@@ -58,6 +58,6 @@ export async function allow(_before: FormState, form: FormData): Promise<FormSta
 export async function switchReminder(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, siteReminderSwitch, {
     command: setReminderEnabled,
-    done: () => redirectWithConfirmation(paths.organizeMail(), 'reminder-switched', '#automatic'),
+    done: stayOnPage,
   })
 }

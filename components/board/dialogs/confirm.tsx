@@ -30,7 +30,7 @@ export function Confirmation({ text, choices, variant = 'danger', close, childre
     <>
       <p>{text}</p>
       {children}
-      <div className="flex flex-wrap gap-3">
+      <div className="answers flex flex-wrap gap-3">
         {choices.map(({ yes, command }) => (
           <CommandButton
             key={yes}

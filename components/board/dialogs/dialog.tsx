@@ -8,6 +8,7 @@ import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
 import { CloseMenuContext } from '#components/board/parts/menu-items.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
+import { ignoreEarlyPress } from '#components/ui/ignore-early-press.ts'
 import { t } from '#lib/translation/t'
 import { DialogContent, dialogTitleOf } from './dialog-content.tsx'
 
@@ -67,6 +68,7 @@ export function BoardDialog({ dialog, onClose, liveRegionRef }: Props): ReactNod
       onInput={() => {
         hasUnsavedEdit.current = editDialogs.includes(dialog.kind)
       }}
+      onClickCapture={ignoreEarlyPress}
       onClick={closeOnBackdropClick}
     >
       <div className="dialog-head">

@@ -3,10 +3,10 @@
 import { type ComponentProps, type ReactNode, useId } from 'react'
 import { usePendingActionMark } from '#components/ui/use-pending-action-mark.ts'
 
-export type OnOffSwitchProps = { isOn: boolean; label: ReactNode; hint: ReactNode }
+export type OnOffSwitchProps = { isOn: boolean; label: ReactNode; hint: ReactNode; autoFocus?: boolean }
 
 /** A row with a label, a hint and a switch. */
-export function OnOffSwitch({ isOn, label, hint }: OnOffSwitchProps): ReactNode {
+export function OnOffSwitch({ isOn, label, hint, autoFocus }: OnOffSwitchProps): ReactNode {
   const id = useId()
 
   return (
@@ -17,7 +17,7 @@ export function OnOffSwitch({ isOn, label, hint }: OnOffSwitchProps): ReactNode 
           {hint}
         </p>
       </div>
-      <SwitchButton isOn={isOn} id={id} aria-describedby={`${id}-hint`} />
+      <SwitchButton isOn={isOn} id={id} autoFocus={autoFocus} aria-describedby={`${id}-hint`} />
     </div>
   )
 }

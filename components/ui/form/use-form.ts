@@ -15,7 +15,10 @@ export function useForm<State extends FormState>(
   action: (before: State, form: FormData) => Promise<State>,
   { scope, defaults = (state) => state.values, initial = initialFormState as State }: Options<NoInfer<State>> = {},
 ) {
-  const [state, submit] = useActionState<State, FormData>(action, initial as Awaited<State>)
+  // A lost answer is empty: see survive-lost-answer.ts. The server needs the action itself, for forms without JavaScript.
+  const act: typeof action =
+    typeof window === 'undefined' ? action : async (before, form) => (await action(before, form)) ?? { ...before }
+  const [state, submit] = useActionState<State, FormData>(act, initial as Awaited<State>)
   const { failure } = state
   const typed = defaults(state)
   const errors = failure?.fields ?? {}

@@ -1,3 +1,4 @@
+import { surviveLostAnswer } from '#components/ui/form/survive-lost-answer.ts'
 import type { PrefetchedPages } from './prefetched-pages.ts'
 
 /**
@@ -21,7 +22,7 @@ export function wrapFetch(onChange: (request?: Promise<unknown>) => void, pages?
 
     const request = plainFetch(input, init).finally(onChange)
     onChange(request)
-    return request
+    return new Headers(init?.headers).has('next-action') ? surviveLostAnswer(request) : request
   }
 
   return () => {

@@ -209,3 +209,44 @@ test('a server action runs once, says when it takes long, and can run again afte
   await expect.poll(() => sent.at(-1)).toBe('bo')
   expect(sent).toEqual(['ana', 'ana', 'bo'])
 })
+
+test('after the browser’s Stop, a form can be sent at once', async ({ page, context }) => {
+  let posts = 0
+  await page.route('**/api/sign-in', () => void posts++)
+  await page.goto('/sign-in')
+  await page.getByLabel('Email', { exact: true }).fill(freshAddress('lena'))
+  const button = page.getByRole('button', { name: 'Email me a link' })
+  const send = await tapperOf(button)
+  const browser = await context.newCDPSession(page)
+
+  for (const count of [1, 2]) {
+    await send()
+    await expect.poll(() => posts).toBe(count)
+    await browser.send('Page.stopLoading')
+    await expect(button).toHaveAttribute('aria-busy', 'false')
+  }
+})
+
+test('a question ignores taps and keys in its first half second, also with reduced motion', async ({
+  page,
+  context,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await signInAs(page, 'member')
+  await page.goto('/settings#devices')
+  const sent = await leaveUnanswered(page, '**/settings')
+  const question = page.getByRole('alertdialog')
+
+  // The half second is an animation, so this stops its clock.
+  const browser = await context.newCDPSession(page)
+  await browser.send('Animation.setPlaybackRate', { playbackRate: 0 })
+  await page.locator('#devices [aria-haspopup=dialog]').last().dispatchEvent('click')
+  await question.getByRole('button').first().tap({ force: true })
+  await question.getByRole('button').first().press('Enter')
+  await expect(question).toBeVisible()
+
+  await browser.send('Animation.setPlaybackRate', { playbackRate: 1 })
+  await question.getByRole('button', { name: 'Cancel' }).tap()
+  await expect(question).toBeHidden()
+  expect(sent).toEqual([])
+})

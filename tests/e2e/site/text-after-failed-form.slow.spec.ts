@@ -1,6 +1,6 @@
-import { expect } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
-import { signInAs } from '#tests/support/sites/site'
+import { freshAddress, signInAs } from '#tests/support/sites/site'
 
 // Next shows its error page for foreign responses: a proxy's 413, a 409 from a version without this form, or an outage.
 test('a form that fails shows its text with the error, and restores it', async ({ page }) => {
@@ -66,4 +66,61 @@ test('text that is discarded after an error does not come back with a reload', a
   await page.getByRole('button', { name: 'Discard changes' }).click()
   await expect(page.getByLabel('Title')).toHaveValue('')
   expect(await copies()).toEqual([])
+})
+
+const notice = (page: Page) => page.getByRole('alert').filter({ hasText: 'Check your connection' })
+
+test('offline, a plain form stays with its text, and is sent once the site answers', async ({ page, context }) => {
+  await page.goto('/sign-in')
+  const email = freshAddress('lena')
+  const field = page.getByLabel('Email', { exact: true })
+  const send = page.getByRole('button', { name: 'Email me a link' })
+  await field.fill(email)
+
+  await context.setOffline(true)
+  await send.click()
+  await expect(notice(page)).toContainText('nothing was saved')
+  await expect(field).toHaveValue(email)
+  await expect(send).toHaveAttribute('aria-busy', 'false')
+
+  // As on a laptop without a network, which runs the site itself.
+  await context.setOffline(false)
+  await page.evaluate(() => Object.defineProperty(navigator, 'onLine', { value: false }))
+  await send.click()
+  await expect(page).toHaveURL(/sign-in\/code/)
+})
+
+test('a switch and a form change nothing else in Settings: offline, without an answer, and when saved', async ({
+  page,
+  context,
+}) => {
+  await signInAs(page, 'member')
+  await page.goto('/settings')
+  const name = page.getByRole('textbox', { name: 'Name' })
+  const findable = page.getByRole('switch', { name: 'Let members find me' })
+  const wasOn = (await findable.getAttribute('aria-checked')) === 'true'
+  await name.fill('Typed once')
+
+  await context.setOffline(true)
+  await findable.click()
+  await expect(notice(page)).toContainText('nothing was saved')
+  await context.setOffline(false)
+
+  await page.route('**/settings', (route) => route.abort())
+  await name.press('Enter')
+  await expect(notice(page).filter({ hasText: 'may not have been saved' })).toBeVisible()
+  await expect(page.locator('[data-action-pending]')).toHaveCount(0)
+  await expect(name).toHaveValue('Typed once')
+  await page.unroute('**/settings')
+
+  await findable.focus()
+  const place = await findable.boundingBox()
+  for (const checked of [!wasOn, wasOn]) {
+    await page.keyboard.press('Space')
+    await expect(findable).toBeChecked({ checked })
+  }
+  await expect(findable).toBeFocused()
+  await expect(notice(page)).toHaveCount(0)
+  await expect(name).toHaveValue('Typed once')
+  expect(await findable.boundingBox()).toEqual(place)
 })

@@ -45,7 +45,7 @@ export default async function RemindersPage({
       <Card tone="act">
         <form method="post" action={paths.api.reminders(token)} className="grid gap-5">
           <FormErrors failure={draft?.failure} />
-          <OnOffSwitch isOn={link.wantsReminders} {...reminderSwitchTexts()} />
+          <OnOffSwitch isOn={link.wantsReminders} autoFocus={query.said === 'saved'} {...reminderSwitchTexts()} />
           {query.said === 'saved' ? <Notice tone="success">{saved}</Notice> : null}
         </form>
       </Card>
