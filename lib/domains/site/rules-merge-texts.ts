@@ -6,11 +6,22 @@ export type Overlap = { at: number; saved: string[]; mine: string[] }
 
 export type MergedText = { text: string; overlaps: Overlap[] }
 
+// Comparing 20,000 short lines that repeat would hold up the site for over ten seconds.
+const maxLines = 4_000
+
+/** For texts that can't be merged: the saved one stays, and all of mine stands beside it. */
+export function keepApart(saved: string, mine: string): MergedText {
+  return { text: saved, overlaps: [{ at: 0, saved: linesOf(saved), mine: linesOf(mine) }] }
+}
+
 /**
  * Merges two edits of `base` line by line. Where both changed the same lines, the saved ones stay.
  * @param between - the texts that were saved after `base`. What was cut from those stays cut too.
  */
 export function mergeTexts(base: string, saved: string, mine: string, between: readonly string[] = []): MergedText {
+  if (saved === base && between.length === 0) return { text: mine, overlaps: [] }
+  if ([base, saved, mine].some((text) => linesOf(text).length > maxLines)) return keepApart(saved, mine)
+
   const cut = new Set([base, ...between].flatMap(linesOf).filter(hasWords)).difference(new Set(linesOf(saved)))
   const lines: string[] = []
   const overlaps: Overlap[] = []

@@ -64,8 +64,14 @@ describe('merging two texts', () => {
     )
   })
 
+  it('keeps texts apart that have too many lines to compare quickly', () => {
+    const base = text('ab'.repeat(10_000))
+    const [saved, mine] = [`First\n${base}`, `${base}\nLast`]
+    expect(mergeTexts(base, saved, mine)).toMatchObject({ text: saved, overlaps: [{ mine: mine.split('\n') }] })
+  })
+
   it('keeps the saved one of two long texts that have nothing in common', () => {
-    const [first = '', saved = '', mine = ''] = ['a', 'b', 'c'].map((letter) => text(letter.repeat(20_000)))
+    const [first = '', saved = '', mine = ''] = ['a', 'b', 'c'].map((letter) => text(letter.repeat(3_000)))
     expect(mergeTexts(first, saved, mine)).toMatchObject({ text: saved, overlaps: [{ mine: mine.split('\n') }] })
   })
 })

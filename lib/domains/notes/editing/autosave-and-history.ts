@@ -10,7 +10,7 @@ import { resolveLinks, suggestLinkTargets } from '#domains/resources/mentions/qu
 import { type Bytes, resizePictureForStorage } from '#domains/site/pictures/queries'
 import { createPicture } from '#domains/site/pictures/store'
 import { getSite } from '#domains/site/queries'
-import { type MergedText, mergeTexts, type Overlap } from '#domains/site/rules-merge-texts'
+import { keepApart, type MergedText, mergeTexts, type Overlap } from '#domains/site/rules-merge-texts'
 import {
   compareTexts,
   type DiffBlock,
@@ -230,10 +230,7 @@ export async function mergeTypedWithSavedText(
   // A generated draft is empty while its board is reopened. Don't merge it, or the typed text would be deleted.
   if (base?.fromBoard && saved === '') return ok({ markdown: fromTyped(mine), changes: [], overlaps: [] })
   // Without the base, no one knows who changed what.
-  if (!owner || !base) {
-    const overlaps = [{ at: 0, saved: linesOf(theirs), mine: linesOf(mine) }]
-    return ok({ ...withoutWithdrawnLines({ text: theirs, overlaps }, fromTyped), changes: [] })
-  }
+  if (!owner || !base) return ok({ ...withoutWithdrawnLines(keepApart(theirs, mine), fromTyped), changes: [] })
 
   const before = base.markdown.trim()
   const merged = mergeTexts(before, theirs, mine, await readTextsAfterRevision(db(), owner, typed.revision))
