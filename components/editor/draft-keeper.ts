@@ -65,13 +65,15 @@ export class DraftKeeper {
     return isRestored
   }
 
-  /** Call once the form shows the server's answer. Returns false if it was set aside for what was typed after sending. */
+  /** Call once the server's answer is rendered. Returns false if it was set aside for what was typed after sending. */
   takeAnswer(values: FormValues): boolean {
     if (this.#status === 'changed-since-sent') {
       this.#fill(this.#values)
       return false
     }
 
+    // React's own reset is skipped if an autosave failed meanwhile, and the old text must never get the new revision.
+    this.#fill(this.#read(serverRenderedValueOf))
     this.#base = { ...baseOf(values), sentIds: this.#base.sentIds ?? '' }
     this.#status = 'editing'
     this.#saveId = newId()

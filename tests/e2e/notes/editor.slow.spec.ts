@@ -172,18 +172,20 @@ test('what was typed offline is autosaved later, returns in another tab, and is 
   }
 })
 
-test('text that reached no autosave outlasts its tab, and keeps the revision that it was based on', async ({
+test('text that reached no autosave outlasts its session and tab, and keeps its revision', async ({
   page,
   context,
 }) => {
   const { organizer } = await openNotes(page, 'One\n\nBen said so\n\nThree')
   await loaded(page)
-  await page.route('**/organize/**', (route) => route.abort())
-  await field(page).fill('One\n\nBen said so\n\nDrei')
   await saveElsewhere(page, 'One\n\nThree', 'publish')
+  await context.clearCookies()
+  await field(page).fill('One\n\nBen said so\n\nDrei')
+  await expect(page.getByText('You’re signed out.')).toBeVisible()
   await page.close()
 
   const later = await context.newPage()
+  await signInAs(later, 'organizer')
   await later.goto(organizer.replace('?edit=1', ''))
   await expect(later.getByText('You have unsaved changes on this device.')).toBeVisible()
   await openNotesEditor(later)
