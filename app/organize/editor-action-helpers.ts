@@ -108,7 +108,7 @@ async function takeMyVersion(text: TextRef, values: FormValues): Promise<TextFor
   const kept = typed.ok ? await runAction((actor) => keepTypedAsVersion(actor, text, typed.value)) : typed
   if (!kept.ok) return { failure: kept.failure, values }
 
-  const current = values[name]?.replaceAll('\r\n', '\n') ?? ''
+  const current = String(values[name] ?? '').replaceAll('\r\n', '\n')
   const used = mergeTexts(merged.text, withMyLines(merged.text, overlap), current).text
   const overlaps = serializeOverlaps({
     ...all,

@@ -77,9 +77,8 @@ function includesEdit(all: Edit, part: Edit): boolean {
 
 /** The merged text with my lines in place of the saved ones of an overlap. */
 export function withMyLines(text: string, { at, saved, mine }: Overlap): string {
-  return linesOf(text)
-    .toSpliced(at, saved.length, ...mine)
-    .join('\n')
+  const lines = linesOf(text)
+  return [...lines.slice(0, at), ...mine, ...lines.slice(at + saved.length)].join('\n')
 }
 
 type Fields = Record<string, string>
