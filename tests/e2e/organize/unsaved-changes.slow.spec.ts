@@ -6,9 +6,9 @@ import { aMeeting, siteDatabase } from '#tests/support/database/dump'
 import { insertion, rowsOf } from '#tests/support/database/rows'
 import { signInAs, unfold } from '#tests/support/sites/site'
 
-/** Waits until this tab keeps the text: before its scripts have loaded, a page can't. */
+/** Waits until this browser keeps the text: before its scripts have loaded, a page can't. */
 const untilKept = (page: Page, text: string) =>
-  expect.poll(() => page.evaluate(() => JSON.stringify(sessionStorage))).toContain(text)
+  expect.poll(() => page.evaluate(() => JSON.stringify([sessionStorage, localStorage]))).toContain(text)
 
 test("an organizer's unsaved text survives links and reloads until saved or discarded", async ({ page }) => {
   await signInAs(page, 'organizer')
@@ -54,7 +54,7 @@ test('text that was typed before the scripts had loaded is kept too', async ({ p
   await expect(page.getByText('We kept your unsaved changes.')).toBeVisible()
 })
 
-test('kept changes leave in place what someone else has saved since', async ({ page, context }) => {
+test('kept changes leave in place what someone else has saved since', async ({ page, browser }) => {
   const { id } = await aMeeting('Left open')
   const tree = JSON.stringify({ type: 'root', children: [] })
   await rowsOf(await siteDatabase(), ...insertion('Notes', { eventId: id, markdown: 'Said.', tree }))
@@ -76,7 +76,9 @@ test('kept changes leave in place what someone else has saved since', async ({ p
   await untilKept(page, 'A teal table')
   await page.goto('/organize')
 
-  const other = await context.newPage()
+  await using otherDevice = await browser.newContext()
+  const other = await otherDevice.newPage()
+  await signInAs(other, 'organizer')
   await open(other)
   await addPhoto(other, 'red')
   await unfold(other, 'Recording and slides')
