@@ -507,6 +507,8 @@ for (const javaScriptEnabled of [true, false])
       await page.locator('summary', { hasText: 'Versions' }).click()
       await page.locator('[name="compare"]').last().click()
       await expect(page.getByRole('deletion')).toContainText('Someone said so')
+      // The toast of the save would otherwise end while axe looks at it.
+      await expect(page.locator('.toast')).toHaveCount(0)
       if (javaScriptEnabled) expect(await axeFindings(page)).toEqual([])
       await press(page, 'Restore this version')
       await expect(typed(page)).toHaveValue('Ben said so')
