@@ -18,7 +18,7 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
   const { run } = useBoardLive()
   const topic = useBoard((state) => state.index.topics.get(topicId))
   const others = useBoard(
-    ({ view }) => view.topics.filter(({ id, status }) => status === 'open' && id !== topicId),
+    ({ view }) => view.topics.filter(({ id, status, hidden }) => status === 'open' && !hidden && id !== topicId),
     haveSameItems,
   )
   const stacking = useBoard((state) => state.view.settings.stacking)

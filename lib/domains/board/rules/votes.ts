@@ -98,7 +98,9 @@ export function checkUnvote(situation: Situation, topicId: Id): RefusalCode | nu
 export function checkMerge(situation: Situation, topicId: Id, intoId: Id): RefusalCode | null {
   if (topicId === intoId) return 'same-topic'
   if (situation.topic(topicId)?.others) return 'holds-others'
-  return checkTopicOpen(situation, topicId) ?? checkTopicOpen(situation, intoId)
+
+  const closed = checkTopicOpen(situation, topicId) ?? checkTopicOpen(situation, intoId)
+  return closed ?? checkNotHidden(situation.topic(intoId))
 }
 
 export function checkUnmerge({ topic }: Situation, topicId: Id): RefusalCode | null {

@@ -227,6 +227,11 @@ describe('merging', () => {
     expect(answer(third, mo, { type: 'merge-topics', topicId: 'naps', intoId: 'third' })).toBe('holds-others')
     expect(answer(third, mo, { type: 'unmerge-topic', topicId: 'third' })).toBe('not-merged')
   })
+  it('is refused into a hidden topic, which would hide the merged one too', () => {
+    const hide = (targetId: string) => act(both, mo, { type: 'hide', what: 'topic', targetId })
+    expect(answer(hide('naps'), mo, merge)).toBe('hidden-by-moderator')
+    expect(act(hide('tea'), mo, merge).topics.get('tea')?.status).toBe('merged')
+  })
   it('ends if the other topic is removed: the topic returns with its votes', () => {
     const board = act(act(both, mo, merge), bo, { type: 'withdraw-topic', topicId: 'naps' })
     expect(viewBoard(board, 'public').topics).toMatchObject([{ id: 'tea', status: 'open', votes: 2 }])
