@@ -1,4 +1,8 @@
-import { clearBoardAttendance, clearParticipantAttendance } from '#domains/board/commands-attendance'
+import {
+  clearBoardAttendance,
+  clearParticipantAttendance,
+  countVotesOfReturnedGuests,
+} from '#domains/board/commands-attendance'
 import { guestTopics } from '#domains/board/commands-carry-over'
 import { closeBoardsLeftOpen } from '#domains/board/commands-close'
 import { buildCarryOverMailBlocks } from '#domains/board/mail-carry-over'
@@ -105,6 +109,7 @@ export const workers: Workers = {
   'close-boards-left-open': () => closeBoardsLeftOpen(),
   'event-put-off': ({ eventId }) => transaction((tx) => clearBoardAttendance(tx, eventId)),
   'guest-withdrew': (guest) => transaction((tx) => clearParticipantAttendance(tx, guest)),
+  'guest-returned': ({ boardId }) => transaction((tx) => countVotesOfReturnedGuests(tx, boardId)),
   'person-renamed': ({ personId }) => redraftNotesAfterRename(personId),
   'redraft-notes': ({ boardId }) => redraftAfterDataDeletion(boardId),
   'announce-event': ({ eventId }) => queueAnnouncementMails(eventId),

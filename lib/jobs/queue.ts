@@ -13,6 +13,8 @@ export type Tasks = {
   'event-put-off': { eventId: string }
   /** The guest behind this participant has canceled before the start. */
   'guest-withdrew': { boardId: string; participantId: string; at: string }
+  /** A guest who had canceled is back. prisma/sql/votes.sql queues it. */
+  'guest-returned': { boardId: string }
   /** A member's new name changes no board, so no board would queue `board-changed`. */
   'person-renamed': { personId: string }
   'redraft-notes': { boardId: string }

@@ -24,6 +24,8 @@ export type Meeting = {
   /** Who has pressed a button to join the board, or voted, in any browser. */
   seatUsed: Set<string>
   votes: { by: string; topicId: string }[]
+  /** Who had canceled when voting ended, and isn't back. */
+  canceled: Set<string>
   /** Who has rated, and in which browser they last did so on the board. */
   rated: Map<string, User | undefined>
   /** The planted words in the notes that someone saved, and in those that are published. */
@@ -60,7 +62,7 @@ export function meetingOf(world: World, { id }: { id: string }): Meeting {
     ...{ opened: new Set(), onBoard: new Set(), active: new Set(), seatUsed: new Set(), checkedIn: new Map() },
     ...{ early: new Set(), rated: new Map(), saved: new Set(), published: new Set(), editors: new Set() },
     ...{ accepted: new Set(), declined: new Set(), promisedNotes: new Map(), showsName: new Map() },
-    ...{ withdrawn: new Set(), unmerged: new Set(), shared: new Set(), letIn: new Set() },
+    ...{ withdrawn: new Set(), unmerged: new Set(), shared: new Set(), letIn: new Set(), canceled: new Set() },
   }
   world.meetings.set(id, meeting)
   return meeting
@@ -134,6 +136,23 @@ function updateWithdrawals(world: World, before: StoredEvent, event: StoredEvent
   withdrawn.clear()
 }
 
+const hasVotingEnded = ({ board }: StoredEvent): boolean => board?.phase === 'discussing' || board?.phase === 'closed'
+
+/** The board looks who has canceled when voting ends. It hears who is back when the worker runs. */
+function updateCanceled(world: World, before: StoredEvent, event: StoredEvent): void {
+  const { canceled, checkedIn } = meetingOf(world, event)
+
+  for (const { name, account } of world.users) {
+    const hasCanceled = account && rsvpOf(event, account)?.status === 'cancelled' && !checkedIn.has(name)
+    if (hasCanceled && !hasVotingEnded(before)) canceled.add(name)
+    if (!hasCanceled && world.workerRuns && !isClosed(event)) canceled.delete(name)
+  }
+  if (!hasVotingEnded(event)) canceled.clear()
+}
+
+export const votesCount = ({ canceled, active, early }: Meeting, name: string): boolean =>
+  !canceled.has(name) || active.has(name) || early.has(name)
+
 /** A new day or format ends every “Can’t make it”. Any other change isn't sent to those people, even if they take it back later. */
 function updateDeclines(world: World, before: StoredEvent, event: StoredEvent): void {
   const { declined } = meetingOf(world, event)
@@ -171,6 +190,7 @@ export function recordMeetings(world: World): void {
     if (meeting.before && isUsedForMeeting(meeting.before, event)) meeting.early.clear()
     if (meeting.before) updateDeclines(world, meeting.before, event)
     if (meeting.before) updateWithdrawals(world, meeting.before, event)
+    if (meeting.before) updateCanceled(world, meeting.before, event)
     meeting.before = event
     // Undo changes these too, so they are read from the event. But only some people may loosen them.
     for (const setting of ['chathamHouse', 'notesHidden'] as const)

@@ -2,6 +2,7 @@ import type { Id } from '#domains/board/model/state'
 import { commandTypesWhere } from '#domains/board/rules/access'
 import { tookPart } from '#domains/board/rules/policy'
 import { commandHashOf } from '#domains/board/write/board-change-request'
+import { markCanceledVoters } from '#domains/board/write/canceled-voters'
 import { runCommandsOnLockedBoard } from '#domains/board/write/run-batch'
 import { lockEvent } from '#domains/events/store'
 import type { Tx } from '#lib/db/client'
@@ -35,5 +36,12 @@ export async function clearParticipantAttendance(
 
     const command = { type: 'clear-attendance', id: newId(), participantId } as const
     batch.system(command, commandHashOf(command), null)
+  })
+}
+
+/** Counts the votes of guests who had canceled and are back. The result of a closed board is final. Idempotent. */
+export async function countVotesOfReturnedGuests(tx: Tx, boardId: Id): Promise<void> {
+  await runCommandsOnLockedBoard(tx, boardId, [], async (batch) => {
+    if (batch.board.stage !== 'closed') await markCanceledVoters(tx, boardId, batch)
   })
 }

@@ -117,7 +117,10 @@ export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
     what: t('If you took part by the link in an email: which browser wrote what, and whether you chose another name.'),
     columns: ['Participant.writtenIn', 'Participant.hasBoardName'],
   },
-  { what: t('Your votes and thumbs.'), columns: ['Vote.*', 'MergedVote.*', 'Thumb.*', 'Participant.votesMoved'] },
+  {
+    what: t('Your votes and thumbs.'),
+    columns: ['Vote.*', 'MergedVote.*', 'Thumb.*', 'Participant.votesMoved', 'Participant.hadCanceled'],
+  },
   {
     what: t(
       'The links you suggested for the library, with what you wrote about them, until an organizer decides. Only organizers see who suggested one.',

@@ -152,6 +152,7 @@ export async function readBoardParticipations(tx: Tx, personId: string) {
       attendedEarly: true,
       letIn: true,
       belonged: true,
+      hadCanceled: true,
       moderates: true,
       done: true,
       handAt: true,

@@ -1,6 +1,6 @@
 import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
-import { isClosed, meetingOf } from '#tests/season/meetings'
+import { isClosed, meetingOf, votesCount } from '#tests/season/meetings'
 import { boardsIn } from '#tests/season/readings'
 import { hasSeat, isAppointed } from '#tests/season/users'
 import { isUnattributed } from '#tests/season/who-may-see'
@@ -32,8 +32,8 @@ function* ballots(world: World, { user, event, page }: View): Broken {
   const shown = new Set(page.topics.map(({ id }) => id))
   const cast = meetingOf(world, event).votes.filter(({ topicId }) => shown.has(topicId))
   for (const { id, title, votes } of page.topics) {
-    const count = cast.filter(({ topicId }) => topicId === id).length
-    if (votes !== undefined && votes !== count) yield ['a topic has the votes that were cast', { title, votes, count }]
+    const count = cast.filter(({ by, topicId }) => topicId === id && votesCount(meetingOf(world, event), by)).length
+    if (votes !== undefined && votes !== count) yield ['a topic has the votes that count', { title, votes, count }]
   }
   if (!page.me || meetingOf(world, event).unmerged.has(user.name)) return
 

@@ -222,6 +222,8 @@ function chosenFor(
       return { type, id, name: word }
     case 'attend':
       return { type, id, participantId, occasion: 'meeting' }
+    case 'note-cancellation':
+      return { type, id, participantId, hadCanceled: pick % 2 === 0 }
     case 'arrive':
       return { type, id, participantId, arrival: { belongs: pick % 2 === 0, letIn: pick % 3 === 0 } }
     case 'let-in':

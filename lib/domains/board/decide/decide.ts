@@ -235,6 +235,10 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
       return command.participantId
         ? ok([{ type: 'attendance-taken-back', participantId: command.participantId, at }])
         : ok([{ type: 'attendance-cleared', at }])
+    case 'note-cancellation':
+      return ok([
+        { type: 'cancellation-noted', participantId: command.participantId, hadCanceled: command.hadCanceled, at },
+      ])
     case 'move-votes':
       return decideMoveVotes(board, command, at)
     case 'claim-guest':

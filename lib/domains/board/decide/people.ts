@@ -24,6 +24,7 @@ export type SystemCommand =
   | { type: 'moderator-back'; id: Id; deputyId: Id; at: Instant }
   | { type: 'meeting-started'; id: Id }
   | { type: 'clear-attendance'; id: Id; participantId?: Id }
+  | { type: 'note-cancellation'; id: Id; participantId: Id; hadCanceled: boolean }
   | JoinCommand
   | AdmitSeatCommand
   | MoveVotesCommand
@@ -56,7 +57,7 @@ export const SYSTEM_COMMANDS = {
     rename: true,
   },
   ...{ forget: true, 'let-go': true, 'import-topic': true, 'set-privacy': true, 'clear-attendance': true },
-  ...{ 'auto-close': true, 'close-for-notes': true },
+  ...{ 'auto-close': true, 'close-for-notes': true, 'note-cancellation': true },
 } as const satisfies Record<SystemCommand['type'], true>
 
 /** Adds a participant to the board. `welcome` has the facts that decide whether they may join a restricted board. */

@@ -115,6 +115,8 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return withVotesAdded(board, event.participantId, event.topicId, -1)
     case 'ballots-renewed':
       return resetVotes(board)
+    case 'cancellation-noted':
+      return withParticipant(board, event.participantId, { hadCanceled: event.hadCanceled })
     case 'votes-sealed':
       return { ...board, sealed: true }
     case 'paper-voters-set':
@@ -295,6 +297,7 @@ const NOT_ATTENDED = { attended: false, attendedEarly: false, rating: null } as 
 const NEW_PARTICIPANT = {
   hasBoardName: false,
   votesMoved: false,
+  hadCanceled: false,
   writtenIn: {},
   removedAt: null,
   hidden: false,

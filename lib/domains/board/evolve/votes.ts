@@ -1,5 +1,6 @@
 import { withEntry, withFields, withoutEntry } from '#domains/board/model/immutable-maps'
 import { type Ballot, type Board, type Id, isAuthorShown, votesAreHidden } from '#domains/board/model/state'
+import { countedBallotOf } from '#domains/board/model/topic-order'
 import { addVotes, withBallot } from './merge-topics.ts'
 import { moveGuestVotesInUndoData } from './participants-in-undo-data.ts'
 
@@ -56,8 +57,9 @@ export function withVotesAdded(board: Board, participantId: Id, topicId: Id, by:
 export function resetVotes(board: Board): Board {
   const hidden = votesAreHidden(board)
   const counts = new Map<Id, number>()
-  for (const ballot of board.ballots.values())
-    for (const [topicId, votes] of ballot) counts.set(topicId, (counts.get(topicId) ?? 0) + votes)
+  for (const voter of board.participants.values())
+    for (const [topicId, votes] of countedBallotOf(board, voter) ?? [])
+      counts.set(topicId, (counts.get(topicId) ?? 0) + votes)
 
   const topics = [...board.topics].map(([id, topic]) => {
     // Paper votes of a merged topic already count for the target topic.

@@ -48,6 +48,7 @@ type PlainEvent =
   | { type: 'topic-unmerged'; topicId: Id; whole?: true }
   | { type: 'voted'; topicId: Id; participantId: Id }
   | { type: 'unvoted'; topicId: Id; participantId: Id }
+  | { type: 'cancellation-noted'; participantId: Id; hadCanceled: boolean }
   | { type: 'done-set'; participantId: Id; done: boolean }
   | { type: 'ballots-renewed' | 'votes-sealed' | 'attendance-cleared' | 'early-attendance-cleared' }
   | { type: 'paper-voters-set'; count: number }

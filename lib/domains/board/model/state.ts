@@ -160,6 +160,8 @@ export type Participant = {
   listed: boolean
   /** A guest whose votes went to the person who confirmed their RSVP. They get no new ones. */
   votesMoved: boolean
+  /** They had canceled their RSVP when voting ended. Their votes then count only if they take part. */
+  hadCanceled: boolean
   done: boolean
   /** When the participant raised their hand; null if it is down. */
   handAt: Instant | null

@@ -1,23 +1,29 @@
-import type { Board, Id, Topic } from './state.ts'
+import type { Ballot, Board, Id, Participant, Topic } from './state.ts'
 import { findTopic } from './state.ts'
 
 /** A topic's votes. `all` includes paper votes. `voters` are sorted by when they joined the board. */
 export type Votes = { all: number; guests: number; voters: Id[] }
+
+/** A participant's votes, unless they had canceled when voting ended and haven't taken part. */
+export function countedBallotOf({ ballots }: Pick<Board, 'ballots'>, voter: Participant): Ballot | undefined {
+  const staysAway = voter.hadCanceled && !voter.attended && !voter.attendedEarly
+  return staysAway ? undefined : ballots.get(voter.id)
+}
 
 /** Counts the votes on each topic, even if they are hidden. The caller must check that the viewer may see them. */
 export function countVotes(board: Pick<Board, 'ballots' | 'participants' | 'topics'>): ReadonlyMap<Id, Votes> {
   const counts = new Map<Id, Votes>()
   for (const { id, paperVotes } of board.topics.values())
     if (paperVotes > 0) counts.set(id, { all: paperVotes, guests: 0, voters: [] })
-  for (const { id: voter, personId, removedAt } of board.participants.values()) {
+  for (const voter of board.participants.values()) {
     // No `personId` means a guest, unless `removedAt` is set. That check leaves out deleted members, who have no
     // `personId` either, and guests who signed in after the board closed.
-    const isGuest = personId === null && removedAt === null
-    for (const [topicId, votes] of board.ballots.get(voter) ?? []) {
+    const isGuest = voter.personId === null && voter.removedAt === null
+    for (const [topicId, votes] of countedBallotOf(board, voter) ?? []) {
       const count = counts.get(topicId) ?? { all: 0, guests: 0, voters: [] }
       count.all += votes
       if (isGuest) count.guests += votes
-      count.voters.push(voter)
+      count.voters.push(voter.id)
       counts.set(topicId, count)
     }
   }

@@ -33,8 +33,7 @@ const copies = Prisma.sql`FROM "Topic" c JOIN "Event" ce ON ce."id" = c."boardId
     AND c."status" <> 'removed' AND NOT event_is_canceled(ce) AND (event_is_public(ce) OR ce."overAt" > now())`
 
 /** SQL: the votes of topic `t`. */
-const votes = Prisma.sql`(t."paperVotes" + coalesce((SELECT sum(v."votes") FROM "Vote" v
-  WHERE v."boardId" = t."boardId" AND v."topicId" = t."id"), 0))::int`
+const votes = Prisma.sql`(t."paperVotes" + counted_votes(t."boardId", t."id"))`
 
 const unnestRefs = (refs: readonly TopicRef[]) =>
   Prisma.sql`unnest(${refs.map(({ boardId }) => boardId)}::uuid[], ${refs.map(({ topicId }) => topicId)}::uuid[])`
@@ -118,7 +117,8 @@ export async function readCarriedOverTopicsOfPerson(tx: Tx, boardId: Id, personI
       JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"
       JOIN "Participant" w ON w."boardId" = c."boardId" AND w."id" = c."authorId"
       JOIN "Board" b ON b."id" = c."boardId" JOIN "Event" e ON e."id" = b."id"
-    WHERE c."boardId" = ${boardId}::uuid AND c."status" <> 'removed' AND NOT c."hidden" AND p."personId" = ${personId}::uuid
+    WHERE c."boardId" = ${boardId}::uuid AND c."status" NOT IN ('removed', 'merged') AND NOT c."hidden"
+      AND p."personId" = ${personId}::uuid
     ORDER BY c."position"`
 }
 

@@ -59,6 +59,7 @@ export const participantTable: SqlTable<Participant> = {
     letIn: 'boolean',
     belonged: 'boolean',
     votesMoved: 'boolean',
+    hadCanceled: 'boolean',
     listed: 'boolean',
     done: 'boolean',
     handAt: 'timestamptz',

@@ -68,3 +68,14 @@ async function deleteVoteRows(
 function withSortKeys<T extends Cell>(rows: readonly T[]): [Id, T][] {
   return rows.map((row) => [`${row.topicId} ${row.participantId}`, row])
 }
+
+/** The participants whose RSVP is canceled, and who weren't checked in. That includes a guest in the RSVP's browser. */
+export async function readCanceledParticipantIds(tx: Tx, boardId: Id): Promise<Set<Id>> {
+  const rows = await tx.$queryRaw<{ id: Id }[]>`
+    SELECT p."id" FROM "Rsvp" r, LATERAL (
+        SELECT "id" FROM "Participant" WHERE "boardId" = r."eventId" AND "personId" = r."personId"
+        UNION ALL
+        SELECT "id" FROM "Participant" WHERE "boardId" = r."eventId" AND "id" = r."participantId" AND "personId" IS NULL) p
+     WHERE r."eventId" = ${boardId}::uuid GROUP BY p."id" HAVING bool_and(r."status" = 'cancelled' AND r."cameAt" IS NULL)`
+  return new Set(rows.map(({ id }) => id))
+}

@@ -1,6 +1,6 @@
 import type { LoggedEvent } from '#domains/board/model/board-events'
 import { diffMaps } from '#domains/board/model/immutable-maps'
-import type { Board, Id, Participant } from '#domains/board/model/state'
+import { type Board, type Id, type Participant, votingHasEnded } from '#domains/board/model/state'
 import { lockEarlierTopics } from '#domains/board/store/carry-over'
 import { type Identity, readIdentities } from '#domains/board/store/identities'
 import {
@@ -24,6 +24,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
 import { refuseNoSuchBoard } from './access-refusals.ts'
 import { type BoardRequest, earlierTopicRefsOf, needsEventLock, requestIdOf } from './board-change-request.ts'
+import { markCanceledVoters } from './canceled-voters.ts'
 import { CommandBatch, type LockedBoard } from './command-batch.ts'
 import { lookupIdsOf, namedIdentityOf } from './identity-of-claim.ts'
 import { participantsConnectedLocally } from './presence-tracker.ts'
@@ -122,11 +123,11 @@ async function lockAndReadBoard(
   return { ...found, known, people: await readIdentities(tx, boardId, senderIds) }
 }
 
-async function saveCommandBatch(
-  tx: Tx,
-  boardId: Id,
-  { before, board, entries, auditEntries }: CommandBatch,
-): Promise<void> {
+async function saveCommandBatch(tx: Tx, boardId: Id, batch: CommandBatch): Promise<void> {
+  if (votingHasEnded(batch.before.phase) !== votingHasEnded(batch.board.phase))
+    await markCanceledVoters(tx, boardId, batch)
+
+  const { before, board, entries, auditEntries } = batch
   if (entries.length === 0) return
 
   await saveBoard(tx, boardId, before, board, entries)

@@ -31,8 +31,7 @@ const topicIsVisibleSql = (
 
 // The SQL version of `votesAreHidden`: votes that organizers can't see on the board yet are not exported.
 const votesAreHiddenSql = `(b."votesHidden" AND (b."stage" = 'running' AND b."voting" OR b."sealed" AND b."phase" IN ('collecting', 'voting')))`
-const votes = `CASE WHEN ${votesAreHiddenSql} OR t."status" = 'merged' THEN 0 ELSE t."paperVotes"
-  + (SELECT coalesce(sum(v."votes"), 0) FROM "Vote" v WHERE v."boardId" = t."boardId" AND v."topicId" = t."id") END`
+const votes = `CASE WHEN ${votesAreHiddenSql} OR t."status" = 'merged' THEN 0 ELSE t."paperVotes" + counted_votes(t."boardId", t."id") END`
 
 const boundLinks = (kind: string, id: string) => `(SELECT coalesce(jsonb_object_agg(b."key", b."targetId"), '{}')
   FROM "LinkBinding" b WHERE b."source" = '${kind}:' || t."${id}" AND b."targetId" IS NOT NULL)`

@@ -66,6 +66,7 @@ describe('random histories', () => {
       'list',
       'arrive',
       'clear-attendance',
+      'note-cancellation',
     ]
     expect([...refused].sort()).toEqual([...new Set(TYPES)].filter((type) => !never.includes(type)).sort())
   })
@@ -220,6 +221,7 @@ describe('after any history', () => {
         'let-in',
         'claim-guest',
         'clear-attendance',
+        'note-cancellation',
       ].includes(command.type)
       const answerId = command.type === 'add-topic-takeaway' ? command.id : null
       const line = command.type === 'remove-line' ? before.lines.get(command.lineId) : undefined
