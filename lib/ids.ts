@@ -1,6 +1,11 @@
 /** A random UUID (version 4, RFC 9562). Also works in browsers on plain http. */
 export function newId(): string {
-  const bytes = crypto.getRandomValues(new Uint8Array(16))
+  return idFromBytes(crypto.getRandomValues(new Uint8Array(16)))
+}
+
+/** Makes a UUID of version 4 from the first 16 bytes, which must be unpredictable. */
+export function idFromBytes(source: Uint8Array): string {
+  const bytes = Uint8Array.from(source.subarray(0, 16))
   bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40
   bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80
   const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')

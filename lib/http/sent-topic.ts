@@ -3,7 +3,7 @@ import { formNameForLink, readAcceptedValues, saveFormDraft } from './form-draft
 // The page of an emailed link shows the topic that this browser has just sent from it. Looking topics up by their author
 // instead would show anonymous ones to anyone who has the link.
 
-type SentTopic = { id: string; title: string }
+export type SentTopic = { id: string; title: string }
 
 // Not translated: a key.
 const formNameOf = (token: string) => formNameForLink('topic', token)
@@ -16,7 +16,8 @@ export async function saveSentTopic(browser: string, token: string, { id, title 
 }
 
 /** Null after ten minutes, and in any other browser. */
-export async function readSentTopic(browser: string | null, token: string): Promise<string | null> {
+export async function readSentTopic(browser: string | null, token: string): Promise<SentTopic | null> {
   const sent = browser ? await readAcceptedValues(browser, formNameOf(token)) : null
-  return sent?.values.title ?? null
+  const { id, title } = sent?.values ?? {}
+  return id && title ? { id, title } : null
 }

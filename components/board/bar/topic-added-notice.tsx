@@ -1,7 +1,7 @@
 'use client'
 
-import type { ReactNode } from 'react'
-import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import { type ReactNode, useEffect } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
@@ -11,6 +11,10 @@ import { useExpiringMessage } from './use-expiring-message.ts'
 export function TopicAddedNotice({ topicId }: { topicId: Id }): ReactNode {
   const { store } = useBoardLive()
   const message = useExpiringMessage(topicId, () => store.setAdded(null))
+  const isHidden = useBoard(({ index }) => index.topics.get(topicId)?.hidden)
+  useEffect(() => {
+    if (isHidden) store.setAdded(null)
+  }, [isHidden, store])
 
   function showTopic(): void {
     document.getElementById(`topic-${topicId}`)?.focus()

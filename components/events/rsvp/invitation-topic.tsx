@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { draftFieldOf } from '#components/ui/draft-field.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import type { SentTopicView } from '#domains/board/queries-sent-topic'
 import type { Draft } from '#lib/http/form-drafts'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -10,7 +11,7 @@ import { TopicField } from './topic-field.tsx'
 
 export type InvitationTopicView = {
   /** What this browser has just proposed. */
-  sent: string | null
+  sent: SentTopicView | null
   /** A text that was refused, with the reason. */
   draft: Draft | null
   /** Whether the board would take a topic from this browser, which hasn't just proposed one. */
@@ -23,7 +24,7 @@ type Props = { token: string; topic: InvitationTopicView; awaitsApproval: boolea
 
 /** Asks an invited guest for a topic, or shows the one that they sent. Works without JavaScript. */
 export function InvitationTopic({ token, topic: { sent, draft, asks, id }, awaitsApproval }: Props): ReactNode {
-  if (!asks && !draft) return sent ? <SentTopicNote title={sent} awaitsApproval={awaitsApproval} /> : null
+  if (!asks && !draft) return sent ? <SentTopicNote {...sent} awaitsApproval={awaitsApproval} /> : null
 
   return (
     <form method="post" action={paths.api.invitationTopic(token)} className="grid gap-4">

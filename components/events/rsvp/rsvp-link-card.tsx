@@ -14,6 +14,7 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { UserText } from '#components/ui/user-text.tsx'
 import type { MovableVotes } from '#domains/board/queries-movable-votes'
+import type { SentTopicView } from '#domains/board/queries-sent-topic'
 import type { JoinOption } from '#domains/events/meeting-links/api'
 import type { RsvpLinkView } from '#domains/events/pages/queries'
 import { outcomeMessages, type RsvpOutcome } from '#domains/events/rsvp/view-outcome'
@@ -61,7 +62,7 @@ export type RsvpLinkCardProps = {
   /** The action that the guest just completed, or null. */
   done: RsvpOutcome | null
   /** The topic that this browser has just sent. */
-  sentTopic?: string | null
+  sentTopic?: SentTopicView | null
   changing: boolean
   /** An idempotency key for the next change, so that submitting it twice applies it once. */
   changeId: string
@@ -150,7 +151,7 @@ function NameAndTopicForm({ token, link, draft, board, changeId }: RsvpLinkCardP
 function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   const { token, link, done, join, ticket, sentTopic } = props
   const { event } = link
-  const otherHeldTopics = [...new Set(link.heldTopics)].filter((title) => !sentTopic || title !== sentTopic)
+  const otherHeldTopics = [...new Set(link.heldTopics)].filter((title) => title !== sentTopic?.title)
   const hasOffer = Boolean(event.mine?.offeredUntil) || waitsForFreeSeats(event)
 
   // Don't ask "Still coming?" right after the guest confirmed or changed something, or shortly before the start.
@@ -195,7 +196,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
         <GuestStateNotice link={link} done={done} />
       )}
       <LinkToMessages count={props.messageCount} />
-      {sentTopic ? <SentTopicNote title={sentTopic} awaitsApproval={link.state === 'to-approve'} /> : null}
+      {sentTopic ? <SentTopicNote {...sentTopic} awaitsApproval={link.state === 'to-approve'} /> : null}
       {otherHeldTopics.map((title) => (
         <p key={title ?? ''} className="wrap-anywhere">
           {heldTopicText(title, link.state)}

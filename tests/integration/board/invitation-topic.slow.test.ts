@@ -5,6 +5,8 @@ import { guestTopics } from '#domains/board/commands-carry-over'
 import { readClaim } from '#domains/board/context/guest-cookie'
 import { getMayProposeFromInvitation } from '#domains/board/invitation-topic'
 import { getBoard } from '#domains/board/queries'
+import { getSentTopic } from '#domains/board/queries-sent-topic'
+import { approveGuest } from '#domains/events/guests/commands'
 import { invitationToken } from '#domains/events/invitations/mail'
 import { readEventById } from '#domains/events/lists/store'
 import { postPendingRsvpTopics } from '#domains/events/seats-and-waitlist/pending-topics'
@@ -17,7 +19,7 @@ import { readDraft } from '#lib/http/form-drafts'
 import { closeRateLimiters } from '#lib/http/rate-limits'
 import { readSentTopic } from '#lib/http/sent-topic'
 import { newId } from '#lib/ids'
-import { stranger } from '#tests/integration/support/board'
+import { aGuest, aTopic, stranger } from '#tests/integration/support/board'
 import { postForm } from '#tests/integration/support/forms'
 import { aMember, anEvent, fromNow, hour, valued } from '#tests/support/community/factories'
 
@@ -52,7 +54,8 @@ function aBrowser({ event, token }: { event: Event; token: string }, guestEmail 
     keep,
     claim,
     saveSeat: (formId = newId()) => send(seatRoute, { formId }),
-    sentTopic: () => readSentTopic(browserHashOf(cookies()), token),
+    sentTopic: async () =>
+      getSentTopic({ event, email: guestEmail }, await readSentTopic(browserHashOf(cookies()), token)),
     async isAsked() {
       const view = await readEventById(event.id)
       const sender = { claim: await claim(), email: guestEmail, browser: browserHashOf(cookies()) }
@@ -88,8 +91,32 @@ it('asks the browser that saved the seat without opening the board, and makes th
   expect([await ana.propose(title, id), await ana.propose(title, id)]).toEqual([null, null])
 
   expect(await topicTitles()).toEqual([title])
-  expect(await ana.sentTopic()).toBe(title)
+  expect(await ana.sentTopic()).toEqual({ title, isOnBoard: true })
   expect(valued(await getBoard(await ana.claim(), event.id)).me).toMatchObject({ name: 'Ana', topics: [id] })
+})
+
+it.each([{ status: 'removed' }, { status: 'merged' }, { hidden: true }] as const)(
+  'no longer shows the topic that was sent once it is %o',
+  async (data) => {
+    const { event, ana } = await aSeatedGuest()
+    await ana.propose()
+    const other = await aTopic(await aGuest(event.id, 'Cy'), event.id)
+    const merged = data.status === 'merged' && { mergedInto: other }
+    await db().topic.updateMany({ where: { title }, data: { ...data, ...merged } })
+
+    expect(await ana.sentTopic()).toBeNull()
+  },
+)
+
+it('says that a topic is on the board only once the approval has put it there', async () => {
+  const { event, ana } = await aSeatedGuest({ approves: true })
+  await ana.propose()
+  const { id, personId } = await db().rsvp.findFirstOrThrow()
+  valued(await approveGuest(await aMember('Olga', 'organizer'), event.id, personId))
+  expect(await ana.sentTopic()).toEqual({ title, isOnBoard: false })
+
+  await postPendingRsvpTopics(id, guestTopics)
+  expect(await ana.sentTopic()).toEqual({ title, isOnBoard: true })
 })
 
 it('takes no topic from another browser with the invitation, and shows it none', async () => {

@@ -15,6 +15,7 @@ import { rsvpResultText } from '#components/events/rsvp/rsvp-result-text.ts'
 import { Page } from '#components/layout/page.tsx'
 import { titleWithResult } from '#components/layout/title-and-preview-metadata.ts'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
+import { getSentTopic } from '#domains/board/queries-sent-topic'
 import { getRsvpLinkPageData, type RsvpLinkView } from '#domains/events/pages/queries'
 import { mayHaveSentTopic, rsvpOutcomeOf } from '#domains/events/rsvp/view-outcome'
 import { callLinkHintForViewer } from '#domains/events/venue/api'
@@ -54,7 +55,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const { link, past, board, draft, carryOver } = page
 
   const done = rsvpOutcomeOf(query.done)
-  const sentTopic = mayHaveSentTopic(done) ? await readSentTopic(await currentBrowserHash(), token) : null
+  const sent = mayHaveSentTopic(done) ? await readSentTopic(await currentBrowserHash(), token) : null
   const confirmed = link.state !== 'unconfirmed'
   const offersFutureEvents = link.mayActForGuest && (done === 'confirm' || query.chose)
 
@@ -71,7 +72,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         movableVotes={page.movableVotes}
         checkedNameWithCode={query.named === '1'}
         done={done}
-        sentTopic={sentTopic}
+        sentTopic={await getSentTopic(link, sent)}
         changeId={draft?.values.id || newId()}
         changing={query.change !== undefined || draft?.values.action === 'change'}
         signedInAs={actor.kind === 'member' ? actor.email : null}

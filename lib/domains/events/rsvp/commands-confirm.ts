@@ -12,6 +12,7 @@ import {
   type OwnSeatChoices,
   seatOrWaitlistGuests,
 } from '#domains/events/seats-and-waitlist/commands-seat-or-waitlist'
+import { rsvpTopicId } from '#domains/events/seats-and-waitlist/queries-topic-id'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import { findRsvps } from '#domains/events/store'
 import { unblockConfirmedAddresses } from '#domains/mail/unblock-address'
@@ -233,8 +234,7 @@ async function finishGuest(
   const profile = { ...input, name: nameAfterConfirming(attempt) }
   const saved = await saveGuestNameAndTopic(tx, actor, person, profile, {
     eventId,
-    // The topic gets this id. The request's id is in the guest's links, and would reveal them as its author.
-    commandId: newId(),
+    commandId: rsvpTopicId(eventId, person.id, input.topic ?? ''),
     role: hasRole,
     signsIn,
     topics: attempt.topics,

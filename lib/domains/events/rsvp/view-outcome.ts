@@ -31,7 +31,7 @@ export const outcomeMessages: Record<RsvpOutcome, OutcomeMessages> = {
   party: { withSeat: changeIsSaved, onWaitlist: changeIsSaved },
   answer: { withSeat: changeIsSaved, onWaitlist: changeIsSaved },
   'plus-one': { withSeat: changeIsSaved, onWaitlist: changeIsSaved },
-  bring: { withSeat: tLater('Your topic is on the board.') },
+  bring: { withSeat: tLater('You brought your topic back.') },
   'let-go': { withSeat: tLater('You dropped your topic.') },
   undo: { withSeat: rolesAreBack, onWaitlist: tLater('Someone else has your seat now.') },
   cancel: {},

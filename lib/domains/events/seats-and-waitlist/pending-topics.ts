@@ -2,10 +2,10 @@ import { guestState, isOnWaitlist } from '#domains/events/rules-guest-state'
 import { lockPerson } from '#domains/people/person/store'
 import { type Tx, transaction } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
-import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
+import { rsvpTopicId } from './queries-topic-id.ts'
 import { lockSeats } from './store.ts'
 
 type TopicRef = { boardId: string; topicId: string }
@@ -75,8 +75,10 @@ export async function postPendingRsvpTopics(rsvpId: string, board: GuestTopics):
       going,
     }
     const heldTopics: string[] = []
-    for (const title of rsvp.heldTopics)
-      if (!(await board.propose(tx, { ...author, title, commandId: newId() })).ok) heldTopics.push(title)
+    for (const title of rsvp.heldTopics) {
+      const commandId = rsvpTopicId(rsvp.eventId, person.id, title)
+      if (!(await board.propose(tx, { ...author, title, commandId })).ok) heldTopics.push(title)
+    }
     await tx.rsvp.update({ where, data: { heldTopics } })
   })
 }

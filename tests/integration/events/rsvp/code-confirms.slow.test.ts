@@ -2,6 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { POST as codeRoute } from '#app/api/events/[slug]/rsvps/code/route'
 import { POST as formRoute } from '#app/api/events/[slug]/rsvps/route'
 import { POST as linkRoute } from '#app/api/rsvps/[token]/route'
+import { getSentTopic } from '#domains/board/queries-sent-topic'
 import { getRememberedSeat } from '#domains/events/rsvp/remembered-seat'
 import { getSentRsvpForm } from '#domains/events/rsvp/sent-form'
 import { visitor } from '#lib/auth/actor'
@@ -108,17 +109,19 @@ it('remembers a guest who sends the code again because its answer was lost', asy
 
 it('shows only the topic that the board got, if a form is corrected and sent again', async () => {
   const browser = aBrowser()
-  const { token } = await browser.sendForm(await anEvent({ chathamHouse: true }))
+  const event = await anEvent({ chathamHouse: true })
+  const { token } = await browser.sendForm(event)
+  const shown = async () => getSentTopic({ event, email }, await readSentTopic(browser.hash, token))
   const press = (values: Record<string, string>) =>
     postForm(linkRoute, values, { params: { token }, cookie: browser.cookies() })
 
   for (const topic of ['Clock skwe', 'Clock skew']) await press({ action: 'confirm', topic })
-  expect([await topicTitles(), await readSentTopic(browser.hash, token)]).toEqual([['Clock skwe'], 'Clock skwe'])
+  expect([await topicTitles(), await shown()]).toEqual([['Clock skwe'], { title: 'Clock skwe', isOnBoard: true }])
 
   const id = newId()
   for (const topic of ['Laeses', 'Leases']) await press({ action: 'change', id, topic })
   expect((await topicTitles()).sort()).toEqual(['Clock skwe', 'Laeses'])
-  expect(await readSentTopic(browser.hash, token)).toBe('Laeses')
+  expect(await shown()).toEqual({ title: 'Laeses', isOnBoard: true })
 })
 
 it('asks an organizer where one approves', async () => {
