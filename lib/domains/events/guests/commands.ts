@@ -14,7 +14,6 @@ import { hasRoomFor } from '#domains/events/seats-and-waitlist/rules'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import * as store from '#domains/events/store'
 import { isolateBidi } from '#domains/mail/render-html-and-text'
-import { saveCorrectedName } from '#domains/people/manage/commands-correct-name'
 import { personBlockedError } from '#domains/people/person/rules'
 import { lockOrCreatePersonByEmail, lockPerson } from '#domains/people/person/store'
 import type { Actor } from '#lib/auth/actor'
@@ -55,34 +54,20 @@ async function withLockedGuest(
   })
 }
 
-/** Corrects a mistyped name when a guest whose RSVP is canceled is added again. People who have signed in keep theirs. */
-async function correctNameOfCanceledRsvp(
-  tx: Tx,
-  actor: Actor,
-  eventId: string,
-  person: Person,
-  name: string,
-): Promise<Result<null>> {
-  const rsvp = await store.findRsvp(tx, eventId, person.id)
-  if (rsvp?.status !== 'cancelled' || name === person.name) return ok(null)
-
-  if (person.hasSignedIn && differsFromAccountName(person, name))
-    return wrongField(
-      'name',
-      t('This email address belongs to {name}. Enter that name, which only they can change.', {
-        name: isolateBidi(person.name),
-      }),
-    )
-
-  if (!person.hasSignedIn) await saveCorrectedName(tx, actor, person, name)
-  return ok(null)
+function refuseOtherName(known: { name: string }, { status }: ChangedGuest): Result<never> {
+  const name = isolateBidi(known.name)
+  return wrongField(
+    'email',
+    status === 'cancelled'
+      ? t('This email address belongs to {name}. Enter that name, or another address.', { name })
+      : t('{name} already has an RSVP with this email address. Enter another address.', { name }),
+  )
 }
 
 /**
  * Lets an organizer add an approved guest, who is seated or waitlisted, and is emailed a link to cancel. Idempotent.
- * @param checksName - refuse if the address already has an RSVP under another name: one address gets only one RSVP.
- *   If that RSVP is canceled, correct the name instead. Without this option, an existing person keeps their name.
- *   With it, `isRepeat` says that their RSVP stayed as it was, so they get no email.
+ * @param checksName - refuse if the site knows the address under another name. Without this option, that person is added,
+ *   and keeps their name. With it, `isRepeat` says that their RSVP stayed as it was, so they get no email.
  */
 export async function addGuest(
   actor: Actor,
@@ -93,20 +78,16 @@ export async function addGuest(
   if (!mayEditEvents(actor)) return eventEditRefusal()
   // Any failure rolls back the transaction, so that no newly created Person row remains.
   return runTransactionOrRollBack(async (tx) => {
-    const { person } = await lockOrCreatePersonByEmail(tx, guest.email, guest.name)
+    const { person, isNew } = await lockOrCreatePersonByEmail(tx, guest.email, guest.name)
     if (person.removedAt) return personBlockedError()
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     const before = await readChangedGuest(tx, eventId, person)
-    if (checksName && before.status !== 'cancelled' && differsFromAccountName(person, guest.name))
-      return wrongField(
-        'email',
-        t('{name} already has an RSVP with this email address. Enter another address.', {
-          name: isolateBidi(person.name),
-        }),
-      )
-    const named = checksName ? await correctNameOfCanceledRsvp(tx, actor, eventId, person, guest.name) : ok(null)
-    if (!named.ok) return named
+    // A subscriber may have a name without having an account.
+    const subscription = isNew ? await tx.subscription.findUnique({ where: { email: person.email } }) : null
+    const known = { name: subscription?.name || person.name }
+    if (checksName && differsFromAccountName(known, guest.name)) return refuseOtherName(known, before)
+
     const { mode, plusOnes } = guest
     // `askedAt` is set to 1970, which is before any RSVP deadline: organizers may add guests after the deadline.
     const who = { personId: person.id, email: person.email, askedAt: new Date(0), approved: true as const }

@@ -37,12 +37,7 @@ export async function correctPersonName(
  * Writes a corrected name to the person, their subscription and the door's list, and records it in the audit log. The
  * caller has locked the person, if there is one, and checked that they have never signed in.
  */
-export async function saveCorrectedName(
-  tx: Tx,
-  actor: Actor,
-  owner: Person | Subscription,
-  name: string,
-): Promise<void> {
+async function saveCorrectedName(tx: Tx, actor: Actor, owner: Person | Subscription, name: string): Promise<void> {
   if (owner.name === name) return
 
   const isPerson = 'hasSignedIn' in owner

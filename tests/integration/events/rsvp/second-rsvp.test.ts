@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest'
-import { addGuest, removeGuest } from '#domains/events/guests/commands'
+import { addGuest, approveGuest, removeGuest } from '#domains/events/guests/commands'
 import { getRsvpLinkPageData } from '#domains/events/pages/queries'
 import { cancelRsvpByLink } from '#domains/events/rsvp/commands'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
+import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/community/factories'
 
 // Ana has a seat. Then the form is filled in for Bruno, with her email address.
@@ -124,55 +125,60 @@ it('tells an organizer who adds the second person in the form', async () => {
   expect(await rsvpsOf(event)).toMatchObject([{ person: { name: 'Ana Lima' } }])
 })
 
-async function addAgainAs(name: string, { hasSignedIn = false, checksName = true } = {}) {
-  const [event, olga] = [await anEvent(), await aMember('Olga', 'organizer')]
-  const { personId } = valued(await addGuest(olga, event.id, { name: 'Jose Lmia', email }, { checksName }))
-  await db().person.update({ where: { id: personId }, data: { hasSignedIn } })
+it.each(['another event', 'a removed RSVP'])('says whose address it is, if it is known from %s', async (from) => {
+  const [event, other, olga] = [await anEvent(), await anEvent(), await aMember('Olga', 'organizer')]
+  const known = from === 'another event' ? other : event
+  const { personId } = valued(await addGuest(olga, known.id, { name: 'Ana Lima', email }))
   valued(await removeGuest(olga, event.id, personId))
+  const add = (name: string) => addGuest(olga, event.id, { name, email }, { checksName: true })
 
-  const added = await addGuest(olga, event.id, { name, email }, { checksName })
-  return { added, name: (await db().person.findUniqueOrThrow({ where: { id: personId } })).name }
-}
-
-it.each(['Jose Lima', 'José Lmia'])(
-  'corrects a name to %s when an organizer adds a removed guest again',
-  async (name) => {
-    expect(await addAgainAs(name)).toMatchObject({ added: { ok: true }, name })
-  },
-)
-
-it('also corrects the subscription and the name at the door, and logs the correction', async () => {
-  const olga = await aMember('Olga', 'organizer')
-  const [event, other] = [await anEvent(), await anEvent()]
-  const mistyped = { name: 'Jose Lmia', email }
-  const { personId } = valued(await addGuest(olga, event.id, mistyped))
-  valued(await addGuest(olga, other.id, mistyped))
-  await db().rsvp.updateMany({ where: { eventId: other.id }, data: { doorName: mistyped.name } })
-  await db().subscription.create({
-    data: { id: newId(), ...mistyped, source: 'import', askedAt: new Date(), confirmedAt: new Date() },
+  expect(await add('Bruno Lima')).toMatchObject({
+    failure: { fields: { email: [expect.stringMatching(/belongs to .*Ana Lima/)] } },
   })
-  valued(await removeGuest(olga, event.id, personId))
+  expect(await db().rsvp.count({ where: { eventId: event.id, status: 'going' } })).toBe(0)
 
-  valued(await addGuest(olga, event.id, { name: 'Jose Lima', email }, { checksName: true }))
-
-  expect({
-    subscriptions: await db().subscription.findMany({ where: { email } }),
-    rsvps: await db().rsvp.findMany({ where: { eventId: other.id } }),
-    log: await db().auditEntry.findMany({ where: { act: 'name-corrected' } }),
-  }).toMatchObject({
-    subscriptions: [{ name: 'Jose Lima' }],
-    rsvps: [{ doorName: 'Jose Lima' }],
-    log: [{ subjectId: personId }],
-  })
+  valued(await add('ana lima'))
+  expect(await rsvpsOf(event)).toMatchObject([{ status: 'going', person: { name: 'Ana Lima' } }])
 })
 
-it('says so if the removed guest has an account, whose name only they can change', async () => {
-  expect(await addAgainAs('Jose Lima', { hasSignedIn: true })).toMatchObject({
-    added: { failure: { fields: { name: [expect.stringContaining('Jose Lmia')] } } },
-    name: 'Jose Lmia',
+it('also says so if only the mailing list knows the address, and creates no account', async () => {
+  const [event, olga] = [await anEvent(), await aMember('Olga', 'organizer')]
+  const agreed = { source: 'import', askedAt: new Date(), confirmedAt: new Date() }
+  await db().subscription.create({ data: { id: newId(), name: 'Ana Lima', email, ...agreed } })
+
+  expect(await addGuest(olga, event.id, { name: 'Bruno Lima', email }, { checksName: true })).toMatchObject({
+    failure: { fields: { email: [expect.stringMatching(/belongs to .*Ana Lima/)] } },
   })
+  expect(await db().person.count({ where: { email } })).toBe(0)
 })
 
 it('renames no one whom a program adds again', async () => {
-  expect(await addAgainAs('Jose Lima', { checksName: false })).toMatchObject({ added: { ok: true }, name: 'Jose Lmia' })
+  const [event, olga] = [await anEvent(), await aMember('Olga', 'organizer')]
+  const { personId } = valued(await addGuest(olga, event.id, { name: 'Jose Lmia', email }))
+  valued(await removeGuest(olga, event.id, personId))
+  valued(await addGuest(olga, event.id, { name: 'Jose Lima', email }))
+
+  expect(await rsvpsOf(event)).toMatchObject([{ status: 'going', person: { name: 'Jose Lmia' } }])
+})
+
+const topicTitles = async () => (await db().topic.findMany({ orderBy: { position: 'asc' } })).map(({ title }) => title)
+
+it('proposes a topic once if two emails have it, and another topic too', async () => {
+  const { event, link } = await twoRequests({}, { topic: 'Leases' })
+  valued(await confirm(link, { topic: 'Leases' }))
+  expect(await topicTitles()).toEqual(['Leases'])
+
+  valued(await confirm((await aRequest(event, email)).link, { topic: 'Clocks' }))
+  valued(await confirm((await aRequest(event, 'cy@example.org')).link, { topic: 'Leases' }))
+  expect(await topicTitles()).toEqual(['Leases', 'Clocks', 'Leases'])
+})
+
+it('proposes a topic once if the RSVP is approved between two emails', async () => {
+  const { event, link } = await twoRequests({ approves: true }, { topic: 'Leases' })
+  const { personId } = await db().rsvp.findFirstOrThrow()
+  valued(await approveGuest(await aMember('Olga', 'organizer'), event.id, personId))
+  await runDueJobs()
+  valued(await confirm(link, { topic: 'Leases' }))
+
+  expect(await topicTitles()).toEqual(['Leases'])
 })
