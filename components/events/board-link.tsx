@@ -54,18 +54,22 @@ type Props = {
   wide?: boolean
   /** Replaces the board's own path by one that names the viewer's seat. */
   path?: string
+  /** The page has its own field for a topic. A second button to propose would leave without what is typed there. */
+  hasTopicField?: boolean | undefined
 }
 
 /** The link to an event’s board. Use it once per page. */
-export function BoardLink({ slug, board, variant, wide = false, path }: Props): ReactNode {
+export function BoardLink({ slug, board, variant, wide = false, path, hasTopicField }: Props): ReactNode {
+  const action = mainActionOf(board)
+  const onlyOpens = hasTopicField && action === 'propose'
   // Browsers keep the fragment when a seat's path redirects to the board.
-  const suffix = suffixes[mainActionOf(board)] ?? ''
+  const suffix = onlyOpens ? '' : (suffixes[action] ?? '')
   // Only a full page load scrolls to the closed board's notes.
   const isPlain = path !== undefined || suffix === boardNotesSuffix
 
   return (
     <ButtonLink href={(path ?? paths.board(slug)) + suffix} plain={isPlain} variant={variant} wide={wide}>
-      {boardLinkLabel(board)}
+      {onlyOpens ? t('Open the board') : boardLinkLabel(board)}
     </ButtonLink>
   )
 }

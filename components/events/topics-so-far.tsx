@@ -29,6 +29,8 @@ type Props = {
   /** The heading once someone has proposed a topic. */
   title?: string
   most?: number
+  /** The page has its own field for a topic, so nothing here offers to propose one. */
+  hasTopicField?: boolean
 }
 
 /**
@@ -43,6 +45,7 @@ export function TopicsSoFar({
   popular = [],
   title = past || board?.stage === 'closed' ? t('Topics') : t('Topics so far'),
   most = 12,
+  hasTopicField,
 }: Props): ReactNode {
   const { topics = [], secret = 0, proposing = true, stage = 'before', live = false } = board ?? {}
   const over = past || stage === 'closed'
@@ -51,9 +54,9 @@ export function TopicsSoFar({
   const takesTopics = proposing && !over
   const room = Math.min(countLeftOversInSight(topics.length), Math.max(0, most - topics.length))
   const earlier = takesTopics ? waiting.slice(0, room) : []
-  const ideas = takesTopics ? ideasBeside([...topics, ...earlier], popular) : []
+  const ideas = takesTopics && !hasTopicField ? ideasBeside([...topics, ...earlier], popular) : []
   const hasStickyNotes = topics.length + earlier.length + ideas.length > 0
-  if (live && !hasStickyNotes && secret === 0) return null
+  if ((live || hasTopicField) && !hasStickyNotes && secret === 0) return null
 
   // A board that was left open still takes topics, but the page of a past event asks for none.
   const linkedBoard = board && over ? { ...board, proposing: false, voting: false } : board
@@ -73,7 +76,9 @@ export function TopicsSoFar({
         <TopicStickyNotes slug={slug} isOver={over} topics={topics.slice(0, most)} waiting={earlier} ideas={ideas} />
       ) : null}
       <p className="mt-5 flex flex-wrap items-center gap-x-5 gap-y-3 text-muted">
-        {hasLinkAtTop ? null : <BoardLink slug={slug} board={linkedBoard} variant="secondary" />}
+        {hasLinkAtTop ? null : (
+          <BoardLink slug={slug} board={linkedBoard} hasTopicField={hasTopicField} variant="secondary" />
+        )}
         <span className="fact">{remarks.filter(Boolean).join(' ')}</span>
       </p>
     </Section>

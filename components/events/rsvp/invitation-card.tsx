@@ -94,7 +94,13 @@ export function InvitationCard({
           <InvitedRsvpStatus state={state} plusOnes={isGuestsBrowser ? invitation.plusOnes : 0} />
           {topicPart}
           {hasBoardButton ? (
-            <BoardLink slug={event.slug} board={board} wide {...(topic.asks && { variant: 'secondary' })} />
+            <BoardLink
+              slug={event.slug}
+              board={board}
+              hasTopicField={topic.asks}
+              wide
+              {...(topic.asks && { variant: 'secondary' })}
+            />
           ) : null}
           <ShareEventPrompt event={event} state={state} />
           {futureEvents}

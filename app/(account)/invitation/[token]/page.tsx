@@ -145,7 +145,14 @@ export default async function InvitationPage({
           </Section>
         ) : null}
         {showsTopics ? (
-          <TopicsSoFar board={board} slug={event.slug} past={over} waiting={waiting} popular={site.topics} />
+          <TopicsSoFar
+            board={board}
+            slug={event.slug}
+            past={over}
+            waiting={waiting}
+            popular={site.topics}
+            hasTopicField={topic.asks}
+          />
         ) : null}
       </EventPageLayout>
     </Page>
