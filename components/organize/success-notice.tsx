@@ -33,6 +33,7 @@ const successMessages = perLanguage(() => ({
   deleted: t('Deleted.'),
   'date-skipped': t('Skipped. There’s no event on that date. Restore brings it back as it was.'),
   'date-restored': t('Restored. The event is back.'),
+  renumbered: t('Renumbered.'),
   answered: t('Your answer is on its way.'),
   'offer-new': t('Moved to New.'),
   'offer-talking': t('Moved to Talking.'),

@@ -17,6 +17,7 @@ import { isMeetingTime } from '#domains/events/rules-meeting-time'
 import type { SeriesDate } from '#domains/events/series/view'
 import { paths } from '#lib/paths'
 import { formatDay, formatMonthAndDay } from '#lib/time/date-format'
+import { localDateOf } from '#lib/time/dates'
 import { formatDayBeside } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 
@@ -133,7 +134,7 @@ function GoingCount({ date: { event } }: { date: SeriesDate }): ReactNode {
 /** Cancel event or Skip in a menu, or Restore for a skipped date. */
 function DateAction({
   seriesId,
-  date: { date, event },
+  date: { date, event, startsAt, timeZone },
   skip,
   restore,
 }: {
@@ -144,8 +145,9 @@ function DateAction({
 }): ReactNode {
   if (event?.status === 'cancelled') return null
 
-  const day = formatDay(new Date(`${date}T12:00:00Z`), 'UTC')
-  const shortDay = formatDayBeside(date, new Date().toISOString())
+  // `date` only identifies the event, which may have moved to another day.
+  const day = formatDay(startsAt, timeZone)
+  const shortDay = formatDayBeside(localDateOf(startsAt, timeZone), new Date().toISOString())
   if (event?.begun)
     return event.status === 'published' ? (
       <MoreMenu subject={day}>

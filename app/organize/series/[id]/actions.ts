@@ -17,7 +17,13 @@ import { type BreakWithDaysPreview, previewBreakWithDays } from '#domains/events
 import { getCoverAndVenue } from '#domains/events/changes/cover-venue'
 import { choicesBody } from '#domains/events/changes/schema'
 import { readEventForm } from '#domains/events/edit/submit'
-import { editSeries, publishSeriesDrafts, restoreSeriesDate, skipSeriesDate } from '#domains/events/series/commands'
+import {
+  editSeries,
+  publishSeriesDrafts,
+  renumberSeries,
+  restoreSeriesDate,
+  skipSeriesDate,
+} from '#domains/events/series/commands'
 import { deleteSeries, endSeries } from '#domains/events/series/commands-end'
 import { getSeriesForOrganizer, previewSeriesEdit, previewSeriesEnd } from '#domains/events/series/queries'
 import { previewFingerprintOf } from '#domains/events/series/rules-preview-fingerprint'
@@ -99,6 +105,14 @@ export async function skip(_before: FormState, form: FormData): Promise<FormStat
 /** Restores a skipped date of a series. */
 export async function restore(_before: FormState, form: FormData): Promise<FormState> {
   return runSeriesDateCommand(form, restoreSeriesDate, 'date-restored')
+}
+
+/** Puts the numbers in the titles in date order. */
+export async function renumber(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, seriesIdForm, {
+    command: (actor, { id }) => renumberSeries(actor, id),
+    done: ({ id }) => redirectWithConfirmation(paths.organizeSeries(id), 'renumbered'),
+  })
 }
 
 async function runSeriesDateCommand(form: FormData, command: typeof skipSeriesDate, done: string): Promise<FormState> {

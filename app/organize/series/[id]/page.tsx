@@ -7,6 +7,7 @@ import { refusedPage } from '#app/organize/error-pages.tsx'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { EndSeriesForm } from '#components/events/series/end-series-form.tsx'
 import { PublishSeriesDraftsNotice } from '#components/events/series/publish-drafts-notice.tsx'
+import { RenumberNotice } from '#components/events/series/renumber-notice.tsx'
 import { ResumeNotice } from '#components/events/series/resume-notice.tsx'
 import { SeriesDates } from '#components/events/series/series-dates.tsx'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
@@ -24,14 +25,14 @@ import { getCoverAndVenue } from '#domains/events/changes/cover-venue'
 import { describePattern, patternOf } from '#domains/events/recurrence/rules'
 import { seriesName } from '#domains/events/recurrence/rules-titles'
 import { getModeration } from '#domains/events/roles/queries'
-import { getSeriesForOrganizer } from '#domains/events/series/queries'
+import { getSeriesForOrganizer, previewRenumbering } from '#domains/events/series/queries'
 import { currentSite } from '#domains/site/cached-settings'
 import { isMembersOnly } from '#domains/site/view'
 import { paths } from '#lib/paths'
 import { formatDay } from '#lib/time/date-format'
 import { zoneOptions } from '#lib/time/zone-input'
 import { t } from '#lib/translation/t'
-import { end, publish, remove, restore, resume, saveSeries, skip, takeBreak } from './actions.ts'
+import { end, publish, remove, renumber, restore, resume, saveSeries, skip, takeBreak } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: series'), robots: { index: false } })
 
@@ -58,6 +59,7 @@ export default async function SeriesPage({
     describeSeriesPrivacy(privacyToFormValues(series.privacy)) || openToAllText(isMembersOnly(await currentSite()))
   const { activity } = series
   const ifBreak = await previewBreak(actor, series)
+  const renumbering = await previewRenumbering(actor, series)
   const goesOn = activity === 'running' || activity === 'on-break'
 
   return (
@@ -87,6 +89,7 @@ export default async function SeriesPage({
         />
       ) : null}
       <Section title={t('Upcoming dates')}>
+        {renumbering ? <RenumberNotice seriesId={id} emails={renumbering.emails} renumber={renumber} /> : null}
         <PublishSeriesDraftsNotice seriesId={id} dates={series.dates} publish={publish} />
         <SeriesDates
           seriesId={id}

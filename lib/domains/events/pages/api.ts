@@ -382,7 +382,7 @@ export const changeSeriesStatus = operation({
   tag: 'series',
   byToken: true,
   summary:
-    'Ends a series now, or `after` a day: later events are canceled, and each guest gets one email with the `reason`; so do people who were invited, unless `emailInvited` is false. Or deletes a series without RSVPs, with its upcoming events. Events with text of their own are never deleted. `take-break` skips the upcoming dates that can be skipped, cancels the other published ones as `end` does, and adds no more. With `from` or `backOn`, that holds only between those days. A series has one break, so sending other days replaces it. `resume` restores those that it skipped, and adds dates again; to see them first, send the series to `/api/series/preview`. `carry-on` lets a quiet series go on.',
+    'Ends a series now, or `after` a day: later events are canceled, and each guest gets one email with the `reason`; so do people who were invited, unless `emailInvited` is false. Or deletes a series without RSVPs, with its upcoming events. Events with text of their own are never deleted. `take-break` skips the upcoming dates that can be skipped, cancels the other published ones as `end` does, and adds no more. With `from` or `backOn`, that holds only between those days. A series has one break, so sending other days replaces it. `resume` restores those that it skipped, and adds dates again; to see them first, send the series to `/api/series/preview`. `carry-on` lets a quiet series go on. `renumber` puts the numbers in its titles in date order, and emails guests their event’s new title.',
   params: seriesParams,
   body: seriesStatusBody,
   examples: [

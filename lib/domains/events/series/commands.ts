@@ -1,6 +1,6 @@
 import { applyChanges, computeChangeConsequences, longTransaction } from '#domains/events/changes/commands'
 import { tellChatsOfNewDates } from '#domains/events/changes/commands-chat-news'
-import { listTitlesWithSamePrefix } from '#domains/events/changes/commands-title-numbers'
+import { computeSeriesTitleNumbers, listTitlesWithSamePrefix } from '#domains/events/changes/commands-title-numbers'
 import { saveCoverAndVenue } from '#domains/events/changes/cover-venue'
 import { stoppedMessagesOf } from '#domains/events/changes/rules'
 import type { Choices, StoppedMessage } from '#domains/events/changes/schema'
@@ -159,6 +159,19 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
     const added = await createMissingSeriesEvents(tx, await store.setSkippedDates(tx, id, rest), now)
     await tellChatsOfNewDates(tx, added)
     await recordAuditEntry(tx, actor, { act: 'series-date-restored', subject: 'series', subjectId: id })
+    return ok(null)
+  })
+}
+
+/** Puts the numbers in the titles of a series in date order, and emails guests their event's new title. Idempotent. */
+export async function renumberSeries(actor: Actor, id: string): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return eventEditRefusal()
+  return transaction(async (tx) => {
+    const locked = await store.lockSeriesAndEvents(tx, id)
+    if (!locked) return noSuchSeries()
+
+    const { changes } = await computeSeriesTitleNumbers(tx, locked.series, locked.now, {})
+    await applyChanges(tx, actor, changes)
     return ok(null)
   })
 }

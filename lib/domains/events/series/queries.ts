@@ -1,3 +1,4 @@
+import { computeSeriesTitleNumbers } from '#domains/events/changes/commands-title-numbers'
 import { previewChanges } from '#domains/events/changes/queries'
 import { isRemovalBlocked } from '#domains/events/changes/rules-delete-or-unpublish'
 import { readDependentRecordKinds } from '#domains/events/changes/store-dependent-records'
@@ -136,6 +137,12 @@ function upcomingSkippedDatesOf({ skipped, startTime, timeZone }: Series, now: D
       ? []
       : [{ date, startsAt, timeZone, event: null, skippedEvent: null }]
   })
+}
+
+/** How many people `renumberSeries` would email. Null if the numbers are in order. Saves nothing. */
+export async function previewRenumbering(actor: Actor, series: ManagedSeries): Promise<{ emails: number } | null> {
+  const { changes } = await computeSeriesTitleNumbers(db(), series, new Date(), {})
+  return changes.length > 0 ? { emails: (await previewChanges(actor, changes)).emails } : null
 }
 
 /** Previews a new series: its first dates. Saves nothing. */

@@ -135,4 +135,5 @@ export const seriesStatusBody = z.discriminatedUnion('action', [
   seriesBreakBody.extend({ action: z.literal('take-break') }).strict(),
   z.object({ action: z.literal('resume') }),
   z.object({ action: z.literal('carry-on') }),
+  z.strictObject({ action: z.literal('renumber') }),
 ])

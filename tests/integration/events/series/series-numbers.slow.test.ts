@@ -4,14 +4,14 @@ import { takeSeriesBreak } from '#domains/events/breaks/commands'
 import { updateOrganizerCalendars } from '#domains/events/reminders/commands-organizers'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
 import { setOwnRegularStatus } from '#domains/events/rsvp/commands-own-regular'
-import { restoreSeriesDate, skipSeriesDate } from '#domains/events/series/commands'
+import { renumberSeries, restoreSeriesDate, skipSeriesDate } from '#domains/events/series/commands'
 import { createMissingEventsOfAllSeries } from '#domains/events/series/commands-create-events'
-import { getSeriesForOrganizer, previewSeriesEdit } from '#domains/events/series/queries'
+import { getSeriesForOrganizer, previewRenumbering, previewSeriesEdit } from '#domains/events/series/queries'
 import { db } from '#lib/db/client'
 import { numberedDates, threeEvents } from '#tests/integration/support/three-events'
 import { aWebhook } from '#tests/integration/support/webhooks'
 import { runDueJobs } from '#tests/support/community/due-jobs'
-import { aMember, valued } from '#tests/support/community/factories'
+import { aMember, codeOf, valued } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
 
 const eventOn = (date: string) => db().event.findFirstOrThrow({ where: { date } })
@@ -79,6 +79,24 @@ it('gives a restored date the next number if its own is in someone’s email', a
   await createMissingEventsOfAllSeries()
 
   expect(await numberedDates()).toEqual(['#07 01-08', '#09 02-12', '#08 03-12', '#10 04-09', '#11 05-14'])
+})
+
+it('offers to put numbers in order after a restore, and emails those whose event gets another', async () => {
+  const { olga, id } = await threeEvents()
+  const offer = async () => previewRenumbering(olga, valued(await getSeriesForOrganizer(olga, id)))
+  valued(await skipSeriesDate(olga, id, '2099-02-12'))
+  await rsvpOn('2099-03-12')
+  expect(await offer()).toBeNull()
+
+  valued(await restoreSeriesDate(olga, id, '2099-02-12'))
+  expect(await offer()).toEqual({ emails: 1 })
+
+  await db().outgoingMail.deleteMany()
+  expect(codeOf(await renumberSeries(await aMember('Mia'), id))).toBe('organizers-only')
+  for (const _twice of [1, 2]) valued(await renumberSeries(olga, id))
+  expect(await numberedDates()).toEqual(['#07 01-08', '#08 02-12', '#09 03-12', '#10 04-09'])
+  expect(await db().outgoingMail.findMany()).toMatchObject([{ kind: 'event-changed', recipient: 'bo@example.org' }])
+  expect(await offer()).toBeNull()
 })
 
 it('leaves the gap of a date that an earlier release skipped', async () => {
