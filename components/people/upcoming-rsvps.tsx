@@ -19,8 +19,10 @@ const ownStateLabels = perLanguage(() => ({
 }))
 const toneOf = (state: RsvpState) => (state === 'going' ? 'yes' : 'quiet')
 
+type Props = { rsvps: readonly UpcomingRsvp[]; own: boolean; approveForm?: (rsvp: UpcomingRsvp) => ReactNode }
+
 /** A person’s RSVPs to upcoming events. `own` is true in their own settings, and false on the organizers' page. */
-export function UpcomingRsvps({ rsvps, own }: { rsvps: readonly UpcomingRsvp[]; own: boolean }): ReactNode {
+export function UpcomingRsvps({ rsvps, own, approveForm }: Props): ReactNode {
   if (rsvps.length === 0) return <NoRsvps own={own} />
   return (
     <ul className="border-line border-t">
@@ -29,7 +31,7 @@ export function UpcomingRsvps({ rsvps, own }: { rsvps: readonly UpcomingRsvp[]; 
           key={rsvp.slug}
           className="flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1 border-line border-b py-4"
         >
-          <span className="min-w-0">
+          <span className="me-auto min-w-0">
             <TextLink href={paths.event(rsvp.slug)} className="wrap-anywhere">
               <bdi>{rsvp.title}</bdi>
             </TextLink>
@@ -44,6 +46,7 @@ export function UpcomingRsvps({ rsvps, own }: { rsvps: readonly UpcomingRsvp[]; 
           ) : (
             <Badge tone={toneOf(rsvp.state)}>{(own ? ownStateLabels() : guestStateLabels())[rsvp.state]}</Badge>
           )}
+          {rsvp.state === 'to-approve' && !rsvp.off ? approveForm?.(rsvp) : null}
         </li>
       ))}
     </ul>

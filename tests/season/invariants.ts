@@ -148,6 +148,7 @@ async function checkCounts({ organizer }: World, event: StoredEvent): Promise<vo
       peopleIn(going) + event.walkIns,
       page?.going,
       peopleIn(list.guests.filter(isGoing)) + event.walkIns,
+      list.people.going,
       peopleIn(door.guests.filter(isGoing)),
     ],
     'RSVPs going (stored, filter, export)': [

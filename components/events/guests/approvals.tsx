@@ -11,12 +11,13 @@ import type { ManagedEvent } from '#domains/events/pages/queries'
 import { modeLabel } from '#domains/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { ApproveForm } from './approve-form.tsx'
 
 type Props = {
   event: Pick<ManagedEvent, 'id'>
   guests: readonly ManagedGuest[]
-  /** How many RSVPs await approval, including those not in `guests`. */
-  total: number
+  /** All who await approval, including those not in `guests`. */
+  total: { rsvps: number; people: number }
   approve: FormAction | null
 }
 
@@ -24,7 +25,7 @@ type Props = {
 export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props): ReactNode {
   if (guests.length === 0) return null
   return (
-    <Section title={t('{count, plural, one {# person} other {# people}} to approve', { count: total })}>
+    <Section title={t('{count, plural, one {# person} other {# people}} to approve', { count: total.people })}>
       {approve && guests.length > 1 ? (
         <SingleButtonForm
           action={approve}
@@ -32,7 +33,7 @@ export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props):
           className="mb-5"
         >
           <SubmitButton size="small">
-            {total > guests.length ? t('Approve these {count}', { count: guests.length }) : t('Approve all')}
+            {total.rsvps > guests.length ? t('Approve these {count}', { count: guests.length }) : t('Approve all')}
           </SubmitButton>
         </SingleButtonForm>
       ) : null}
@@ -66,14 +67,13 @@ export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props):
             </span>
             {approve ? (
               <span className="flex flex-wrap gap-3">
-                <SingleButtonForm action={approve} fields={{ id: event.id, personId: id }}>
-                  <SubmitButton size="small" variant={guests.length > 1 ? 'secondary' : 'primary'}>
-                    {tRich('Approve <hidden>{name}</hidden>', {
-                      name: guestDisplayName(who),
-                      hidden: <span className="sr-only" />,
-                    })}
-                  </SubmitButton>
-                </SingleButtonForm>
+                <ApproveForm
+                  action={approve}
+                  eventId={event.id}
+                  personId={id}
+                  name={guestDisplayName(who)}
+                  isMain={guests.length === 1}
+                />
                 <ButtonLink href={paths.organizeGuests(event.id, { remove: id })} variant="secondary" size="small">
                   {tRich('Decline <hidden>{name}</hidden>', {
                     name: guestDisplayName(who),

@@ -2,12 +2,12 @@ import type { ReactNode } from 'react'
 import { withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
 
-type Props = { withRsvp: number; total: number | null; past: boolean }
+type Props = { total: number | null; past: boolean }
 
-/** Puts the event's total beside the list's own number, which leaves out everyone without an RSVP. */
-export function AttendanceLine({ withRsvp, total, past }: Props): ReactNode {
+/** The event's total, as on the check-in page. Unlike the list's number, it has those who are only on the board. */
+export function AttendanceLine({ total, past }: Props): ReactNode {
   if (total === null) return null
 
-  const counts = t('{count} with an RSVP, {total} in all', { count: withRsvp, total })
+  const counts = t('{count} in all, with or without an RSVP', { count: total })
   return <p className="mt-6 font-semibold">{withLabel(past ? t('Came') : t('Here'), counts)}</p>
 }

@@ -24,6 +24,7 @@ import { modeNames } from '#domains/events/view'
 import { paths } from '#lib/paths'
 import { formatShortMonthAndDay } from '#lib/time/date-format'
 import { t } from '#lib/translation/t'
+import { ApproveForm } from './approve-form.tsx'
 
 type GuestTableProps = {
   eventId: string
@@ -31,8 +32,8 @@ type GuestTableProps = {
   listQuery: GuestListOptions
   zone: string
   past: boolean
-  /** The action that gives a waitlisted guest a seat. Null if the viewer may not change the list. */
-  seat: FormAction | null
+  /** Null if the viewer may not change the list. */
+  actions: { seat: FormAction; approve: FormAction } | null
   pools: SeatPlan['pools']
   /** Whether the viewer sees email addresses, and so may open people’s pages. */
   addresses: boolean
@@ -44,7 +45,7 @@ export function GuestTable({
   listQuery,
   zone,
   past,
-  seat,
+  actions,
   pools,
   addresses,
 }: GuestTableProps): ReactNode {
@@ -65,7 +66,7 @@ export function GuestTable({
         ...(separate ? [{ label: t('Joins') }] : []),
         ...(hasPlusOnes ? [{ label: t('Brings') }] : []),
         { label: t('RSVP’d') },
-        ...(seat ? [{ label: t('Change'), hideLabel: true }] : []),
+        ...(actions ? [{ label: t('Change'), hideLabel: true }] : []),
       ]}
       rows={found.guests.map((guest, at) => ({
         key: guest.id,
@@ -110,8 +111,16 @@ export function GuestTable({
           </OnPhone>,
           !isActiveRsvp(guest.state) ? null : (
             <span key="change" className="flex flex-wrap items-center justify-end gap-2">
-              {seat && (isOnWaitlist(guest.state) || guest.wanted) ? (
-                <GiveSeatForm action={seat} {...{ eventId, guest, pools }} />
+              {actions && guest.state === 'to-approve' ? (
+                <ApproveForm
+                  action={actions.approve}
+                  eventId={eventId}
+                  personId={guest.id}
+                  name={guestDisplayName(guest)}
+                />
+              ) : null}
+              {actions && (isOnWaitlist(guest.state) || guest.wanted) ? (
+                <GiveSeatForm action={actions.seat} {...{ eventId, guest, pools }} />
               ) : null}
               <RemoveGuestLink
                 guest={guest}

@@ -30,8 +30,6 @@ type Props = {
   /** The whole text of the search field. */
   typed: string
   found: GuestsPage
-  /** With plus-ones and walk-ins, as on the event's other pages. */
-  seatsTaken: number
   /** Null if the viewer may not see who was invited, or the event is over. */
   inviteeCounts: InviteeCounts | null
   /** If set, it replaces `listQuery.show`. */
@@ -48,8 +46,7 @@ export function GuestToolbar({
   eventId,
   listQuery,
   typed,
-  found: { similar, counts },
-  seatsTaken,
+  found: { similar, counts, people },
   inviteeCounts,
   inviteeFilter,
   past,
@@ -68,9 +65,7 @@ export function GuestToolbar({
     current: each === show,
   })
 
-  const ofRsvps = guestListFilters.map((each) =>
-    link(each, filterLabels(past)[each], each === 'going' ? seatsTaken : counts[each]),
-  )
+  const ofRsvps = guestListFilters.map((each) => link(each, filterLabels(past)[each], people[each]))
 
   // “Can’t make it” includes the canceled RSVPs. If it has no one else, it would repeat their filter.
   const listedAlready = { declined: counts.cancelled, unanswered: 0 }

@@ -1,7 +1,7 @@
 import { ArrowUpRight, ChevronLeft, Pencil, StickyNote } from 'lucide'
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { countExpectedGuests } from '#components/events/guests/guest-counts.ts'
+import { countPeopleToApprove } from '#components/events/guests/guest-counts.ts'
 import { Tabs } from '#components/layout/tabs.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -43,11 +43,11 @@ export function EventHeader({ event, managed, edits, now }: Props): ReactNode {
   )
 }
 
-/** The event's status, and how many RSVPs wait for approval. */
+/** The event's status, and how many people wait for approval. */
 function EventBadges({ event, managed, now }: Omit<Props, 'edits'>): ReactNode {
   if (managed?.skippedFrom) return <Badge tone="no">{t('Skipped')}</Badge>
 
-  const toApprove = managed && isPublishedAndUpcoming(managed, now) ? countExpectedGuests(managed.parties).toApprove : 0
+  const toApprove = managed && isPublishedAndUpcoming(managed, now) ? countPeopleToApprove(managed.parties) : 0
   return (
     <>
       <StatusBadge event={event} hasSharedNotes={managed?.hasSharedNotes ?? null} now={now} />

@@ -1,6 +1,6 @@
 import { Ban, Copy, EyeOff, Repeat, Trash2 } from 'lucide'
 import type { ReactNode } from 'react'
-import { countExpectedGuests, expectedGuestsText } from '#components/events/guests/guest-counts.ts'
+import { hasExpectedGuests } from '#components/events/guests/guest-counts.ts'
 import { MoreMenu, MoreMenuLink } from '#components/organize/more-menu.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
@@ -64,7 +64,7 @@ function DeleteDraftButton({ removing }: Pick<Props, 'removing'>): ReactNode {
 /** Says why an event can't be unpublished, unless that is obvious: it has guests, or is over. */
 function UnpublishButton({ event, past, removing }: Props): ReactNode {
   if (!removing.ok) {
-    const hasGuests = expectedGuestsText(countExpectedGuests(event.parties)) !== null
+    const hasGuests = hasExpectedGuests(event.parties)
     return past || hasGuests ? null : <p>{`${t('You can’t unpublish it.')} ${removing.failure.message}`}</p>
   }
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { RestoreEventForm } from '#components/events/edit/restore-form.tsx'
-import { countExpectedGuests, expectedGuestsText } from '#components/events/guests/guest-counts.ts'
+import { hasExpectedGuests } from '#components/events/guests/guest-counts.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
 import type { FormAction } from '#components/ui/form/form-state.ts'
@@ -76,9 +76,7 @@ export function EventStatusNotice({ event, past, actions: acts, restoring }: Eve
 
 /** Only “It didn’t happen” leaves a past draft with guests. */
 function draftTitleOf({ parties }: ManagedEvent, past: boolean): string {
-  const hadGuests = expectedGuestsText(countExpectedGuests(parties))
-
-  return past && hadGuests
+  return past && hasExpectedGuests(parties)
     ? t('This event didn’t happen. Only organizers see it.')
     : t('This is a draft. Only organizers see it.')
 }

@@ -1,8 +1,8 @@
-import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/guest-counts.ts'
+import { countSeatedPlusOnes } from '#components/events/guests/guest-counts.ts'
 import { averageRatingOf, MIN_RATINGS, type Ratings } from '#domains/board/view/ratings'
 import type { ManagedEvent } from '#domains/events/pages/queries'
 import { seatModes } from '#domains/events/schema'
-import { peopleCountText, seatsTakenLabel } from '#domains/events/seats-and-waitlist/view'
+import { seatsTakenLabel } from '#domains/events/seats-and-waitlist/view'
 import { type EventView, modeNames } from '#domains/events/view'
 import { formatNumber, formatRating, withLabel } from '#lib/text/wording'
 import { t, tIn } from '#lib/translation/t'
@@ -40,10 +40,11 @@ function upcomingTexts({ event, parties, invitees, unconfirmed }: Counts): strin
   // Each kind of seat also counts those who wait for it with a seat of the other kind.
   const kinds = event.pools ? Object.values(event.pools) : [event]
   const waiting = kinds.reduce((sum, kind) => sum + kind.waiting, 0)
-  const plusOnes = countSeatedPeople(parties) - countExpectedGuests(parties).going
 
   return [
-    ...unlessZero(plusOnes, (count) => withLabel(t('They bring'), peopleCountText(count))),
+    ...unlessZero(countSeatedPlusOnes(parties), (count) =>
+      t('Including {count, plural, one {# plus-one} other {# plus-ones}}', { count }),
+    ),
     ...unlessZero(waiting, (count) => withLabel(t('Waitlist'), formatNumber(count))),
     ...unlessZero(unconfirmed, (count) => withLabel(t('Not confirmed yet'), formatNumber(count))),
     ...unlessZero(invitees?.unanswered, (count) => withLabel(t('No answer'), formatNumber(count))),

@@ -1,4 +1,4 @@
-import { countExpectedGuests } from '#components/events/guests/guest-counts.ts'
+import { countPeopleToApprove } from '#components/events/guests/guest-counts.ts'
 import { invitationStageOf, isInvitationToWrite } from '#components/events/messages/invitation-stage.ts'
 import type { AnnouncementState } from '#domains/events/invitations/queries'
 import type { ManagedEvent } from '#domains/events/pages/queries'
@@ -33,7 +33,7 @@ export function nextStepOf(event: ManagedEvent, { edits, announcement, now }: Fa
       href: paths.organizeAnnounce(event.id),
       toDo: 'announce',
     }
-  if (edits && countExpectedGuests(event.parties).toApprove > 0)
+  if (edits && countPeopleToApprove(event.parties) > 0)
     return {
       text: t('People are waiting for your approval.'),
       button: t('Review RSVPs'),

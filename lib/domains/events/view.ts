@@ -155,6 +155,7 @@ export type NameChoice = {
 
 /** One of a person's RSVPs, in the list of them. */
 export type UpcomingRsvp = {
+  eventId: string
   slug: string
   title: string
   startsAt: Date

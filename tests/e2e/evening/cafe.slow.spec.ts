@@ -431,7 +431,7 @@ async function publishNotes() {
   const withSeat = tally.seats.size
   const inAll = tally.came.size + tally.onPaper.size
   const countsByTab = {
-    Guests: [`Came: ${withSeat} with an RSVP, ${inAll} in all`],
+    Guests: [`Came ${withSeat}`, `Came: ${inAll} in all, with or without an RSVP`],
     'Check-in': [`${withSeat} of ${withSeat} here`, `${inAll} in all`],
   }
   for (const [name, counts] of Object.entries(countsByTab)) {

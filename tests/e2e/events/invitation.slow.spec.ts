@@ -80,7 +80,8 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   expect(await page.content()).not.toMatch(/\/rsvp\/[\da-f]{8}|QR code/)
   expect((await page.context().cookies()).filter(({ name }) => name.endsWith('session'))).toEqual([])
 
-  await main.getByRole('link', { name: 'Propose a topic' }).click()
+  await expect(main.getByText(/^Propose/)).toHaveCount(1)
+  await main.getByRole('link', { name: 'Open the board' }).click()
   await expect(page.getByRole('button', { name: 'Join as Ana' })).toBeVisible()
 
   await page.goto(linkTo(mail, '/invitation/'))
@@ -145,7 +146,8 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
 
   await signInAs(page, 'organizer')
   await page.goto(`/organize/events/${event.id}/guests`)
-  await expect(main).toContainText('Plus-ones and walk-ins take 1 of the seats')
+  for (const words of ['All 3', 'Going 3', 'The numbers above include plus-ones'])
+    await expect(main).toContainText(words)
 })
 
 test('whoever comes to add topics to a scheduled invitation doesn’t send it, and keeps their note', async ({

@@ -120,6 +120,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
     send: (world, role) => ({ ...seriesDetails(world, role), id: world.series, revision: '0' }),
   },
   'organize/series/[id]/actions.ts publish': { cells: organizersOnly, send: ({ series }) => ({ id: series }) },
+  'organize/series/[id]/actions.ts renumber': { cells: organizersOnly, send: ({ series }) => ({ id: series }) },
   'organize/series/[id]/actions.ts takeBreak': { cells: organizersOnly, send: ({ series }) => ({ id: series }) },
   'organize/series/[id]/actions.ts resume': { cells: organizersOnly, send: ({ series }) => ({ id: series }) },
   'organize/actions.ts answerQuestion': {
@@ -153,7 +154,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
   },
   'organize/events/[id]/guests/actions.ts add': {
     cells: organizersOnly,
-    send: ({ event: { id } }) => ({ id, name: 'Gus', email: 'a-guest-by-api@example.org' }),
+    send: ({ event: { id } }) => ({ id, name: 'Ana', email: 'a-guest-by-api@example.org' }),
   },
   'organize/events/[id]/guests/actions.ts remove': {
     cells: organizersOnly,
@@ -200,7 +201,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
     send: ({ event: { id } }) => ({ id, topics: '' }),
   },
   'organize/events/[id]/announce/actions.ts announce': { cells: organizersOnly, send: event },
-  'organize/events/[id]/guests/actions.ts approve': {
+  'organize/guest-actions.ts approve': {
     cells: organizersOnly,
     send: ({ event: { id }, unknown }) => ({ id, personId: unknown }),
   },

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { UpcomingRsvps } from '#components/people/upcoming-rsvps.tsx'
 
 const going = {
+  eventId: 'e',
   slug: 'a',
   title: 'A meeting',
   startsAt: new Date('2030-01-02T10:00:00Z'),

@@ -12,6 +12,8 @@ import { nextStepOf } from '#components/events/overview/next-step.ts'
 import { OverviewTopics } from '#components/events/overview/overview-topics.tsx'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
 import { TurnoutSection } from '#components/events/overview/turnout-section.tsx'
+import { SeriesDates } from '#components/events/series/series-dates.tsx'
+import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { SectionTabs } from '#components/layout/tabs.tsx'
 import { LinkProblemsNotice } from '#components/resources/link-problems-notice.tsx'
@@ -19,6 +21,7 @@ import { PeopleToolbar } from '#components/search/people-toolbar.tsx'
 import type { GuestsPage } from '#domains/events/guests/view'
 import type { AnnouncementState } from '#domains/events/invitations/queries'
 import type { ManagedEvent } from '#domains/events/pages/queries'
+import type { SeriesDate } from '#domains/events/series/view'
 
 const words = (element: ReactElement) =>
   renderToStaticMarkup(element)
@@ -37,7 +40,7 @@ it('counts whom guests bring, and who hasn’t confirmed', () => {
   const parties = (people: number) => [{ state: 'going', rsvps: 3, people }] as ManagedEvent['parties']
 
   expect(figures({ parties: parties(5), unconfirmed: 1 })).toBe(
-    '12 of 20 seats taken, They bring: 2 people, Not confirmed yet: 1',
+    '12 of 20 seats taken, Including 2 plus-ones, Not confirmed yet: 1',
   )
   expect(figures({ parties: parties(3) })).toBe('12 of 20 seats taken')
 })
@@ -90,11 +93,11 @@ it('leads to the invitation only while it waits for an organizer, and then to ap
   expect(button(null, { overAt: now, hasSharedNotes: true })).toBe('Open the notes')
 })
 
-function filters(counts: object, change: Partial<ComponentProps<typeof GuestToolbar>> = {}): string {
+function filters(counts: object, change: Partial<ComponentProps<typeof GuestToolbar>> = {}, people = counts): string {
   const toolbar = createElement(GuestToolbar, {
     ...{ eventId: 'e', typed: '', past: false, addresses: true, inviteeFilter: undefined, inviteeCounts: null },
-    ...{ listQuery: { search: '', show: 'all', sort: 'order', page: 1 }, seatsTaken: 0, children: null },
-    found: { counts } as GuestsPage,
+    ...{ listQuery: { search: '', show: 'all', sort: 'order', page: 1 }, children: null },
+    found: { counts, people } as GuestsPage,
     ...change,
   } as ComponentProps<typeof GuestToolbar>)
   return words(toolbar)
@@ -111,14 +114,16 @@ it('filters guests by their answer, unless that would repeat the canceled RSVPs'
   expect(shown(null)).toBe('All 1 Canceled 1')
 })
 
-it('counts seats under Going, and has only the filters with someone, and the chosen one', () => {
+it('counts people, not RSVPs, and has only the filters with someone, and the chosen one', () => {
   const counts = { all: 19, going: 19, waitlisted: 0, cancelled: 0 }
   const listQuery = { search: '', show: 'waitlisted', sort: 'order', page: 1 } as const
 
-  expect(filters(counts, { seatsTaken: 20 })).toBe('All 19 Going 20')
+  const people = { ...counts, all: 20, going: 20 }
+
+  expect(filters(counts, {}, people)).toBe('All 20 Going 20')
   const onlyInvited = { inviteeCounts: { invited: 9, declined: 0, unanswered: 9 } }
   expect(filters({ all: 0, going: 0, cancelled: 0 }, onlyInvited)).toBe('All 0 No answer 9')
-  expect(filters(counts, { seatsTaken: 20, listQuery })).toBe('All 19 Going 20 Waitlist 0')
+  expect(filters(counts, { listQuery }, people)).toBe('All 20 Going 20 Waitlist 0')
 })
 
 it('says of a past event whether its notes are published', () => {
@@ -231,4 +236,39 @@ it('lists an event’s emails in their order, with what became of the invitation
   expect(shown({ ...open, held: true })).toMatch(/is on hold.*Write the invitation/)
   expect(shown({ ...open, sendsAt: new Date('2099-01-20') })).toMatch(/invite subscribers on .*Scheduled(?! Write)/)
   expect(shown(sent)).toMatch(/Emailed to 4 subscribers. 1 invitation couldn’t be sent.*Invite 2 more subscribers/)
+})
+
+it('names the day of a moved event in its series’ menu', () => {
+  const startsAt = new Date('2099-02-14T02:00:00Z')
+  const moved = { id: 'e', title: 'Chat', status: 'published', overAt: startsAt, going: 0, ownSettings: [] }
+  const action = async () => ({ failure: null, values: {} })
+  const menu = (begun: boolean) =>
+    words(
+      createElement(SeriesDates, {
+        ...{ seriesId: 's', moderation: new Map(), now: new Date(), skip: action, restore: action, hasEnded: false },
+        dates: [
+          {
+            date: '2099-02-12',
+            startsAt,
+            timeZone: 'America/Los_Angeles',
+            event: { ...moved, begun },
+          } as unknown as SeriesDate,
+        ],
+      }),
+    )
+
+  expect(menu(false)).toMatch(/Skip [^\d]*13/)
+  expect(menu(true)).toMatch(/Cancel the event on [^\d]*13/)
+})
+
+it('offers to propose nothing on a page that has a field for a topic', () => {
+  const below = (topics: TopicsView['topics'], voting: boolean, hasTopicField: boolean) => {
+    const board = { stage: 'before', live: false, proposing: true, voting, secret: 0, topics } as const
+    return words(createElement(TopicsSoFar, { board, slug: 'e', past: false, popular: ['Queues'], hasTopicField }))
+  }
+  const leases = [{ id: 't', title: 'Leases', position: 1, mine: false }]
+
+  expect(below(leases, false, false)).toContain('Propose a topic')
+  expect([below([], true, true), below(leases, false, true)]).toEqual(['', 'Topics so far Leases Open the board'])
+  expect(below(leases, true, true)).toBe('Topics so far Leases Vote on topics')
 })

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { expectedGuestsText } from '#components/events/guests/guest-counts.ts'
 import { eventPreviewContent } from '#components/events/link-preview-content.ts'
 import { isFull, seatsLeftLabel, seatsTakenLabel } from '#domains/events/seats-and-waitlist/view'
 
@@ -28,15 +27,6 @@ it("invites with the seats left on an event's picture", () => {
   // An RSVP doesn't say who showed up.
   expect([count(3, 9, true), count(1, 9, true), count(0, 9, true)]).toEqual(['3 RSVPs', '1 RSVP', ''])
   expect([count(3, 9, true, 2), count(3, 9, true, 1)]).toEqual(['2 people came', '1 person came'])
-})
-
-it.each([
-  [1, 0, '1 person going'],
-  [0, 1, '1 person on the waitlist'],
-  [2, 1, '2 people going and 1 on the waitlist'],
-  [0, 0, null],
-])('describes the recipients of an update for %i guests and %i on the waitlist', (going, waiting, who) => {
-  expect(expectedGuestsText({ going, waiting, toApprove: 0 })).toBe(who)
 })
 
 it.each([

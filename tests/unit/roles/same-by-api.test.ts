@@ -25,7 +25,7 @@ const sameByApi: Readonly<Record<string, string | { none: string }>> = {
   'message-actions.ts takeOff': 'changeMessage take-off',
   'events/[id]/messages/actions.ts remind': 'changeReminders',
   'events/[id]/guests/actions.ts add': 'changeEventGuests add',
-  'events/[id]/guests/actions.ts approve': 'changeEventGuests approve',
+  'guest-actions.ts approve': 'changeEventGuests approve',
   'events/[id]/guests/actions.ts seat': 'changeEventGuests seat',
   'events/[id]/guests/actions.ts decline': 'changeEventGuests remove',
   'events/[id]/guests/actions.ts remove': 'changeEventGuests remove',
@@ -47,6 +47,7 @@ const sameByApi: Readonly<Record<string, string | { none: string }>> = {
   'series/[id]/actions.ts end': 'changeSeriesStatus end',
   'series/[id]/actions.ts takeBreak': 'changeSeriesStatus take-break',
   'series/[id]/actions.ts resume': 'changeSeriesStatus resume',
+  'series/[id]/actions.ts renumber': 'changeSeriesStatus renumber',
   'series/[id]/actions.ts remove': 'changeSeriesStatus delete',
   'series/new/actions.ts saveNewSeries': 'createSeries',
   'series/[id]/actions.ts saveSeries': 'editSeries',
@@ -57,7 +58,7 @@ const sameByApi: Readonly<Record<string, string | { none: string }>> = {
 
 const actions = globSync([
   'app/organize/{events,series,subscribers}/**/*.{ts,tsx}',
-  'app/organize/message-actions.ts',
+  'app/organize/{guest,message}-actions.ts',
 ]).flatMap((file) => {
   const text = readFileSync(file, 'utf8')
   if (!/^'use server'/m.test(text)) return []

@@ -3,7 +3,9 @@ import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/_shared/guard'
 import { refusedPage } from '#app/organize/error-pages.tsx'
+import { approve } from '#app/organize/guest-actions'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
+import { ApproveForm } from '#components/events/guests/approve-form.tsx'
 import { SeriesOfRegular } from '#components/events/series/series-of-regular.tsx'
 import { PageHeader, Section } from '#components/layout/page.tsx'
 import { HideNameForm } from '#components/organize/hide-name-form.tsx'
@@ -112,7 +114,13 @@ export default async function PersonPage({
       </Section>
       {person ? (
         <Section title={t('Upcoming RSVPs')}>
-          <UpcomingRsvps rsvps={rsvps} own={false} />
+          <UpcomingRsvps
+            rsvps={rsvps}
+            own={false}
+            approveForm={({ eventId, title }) => (
+              <ApproveForm action={approve} eventId={eventId} personId={id} name={title} />
+            )}
+          />
         </Section>
       ) : null}
       <SeriesOfRegular personId={id} series={await getSeriesOfRegular(actor, id)} end={endRegular} />

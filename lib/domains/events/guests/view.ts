@@ -89,6 +89,8 @@ export type GuestsPage = PagePosition & {
   similar: boolean
   /** The number of RSVPs for each filter, without plus-ones. */
   counts: Record<GuestListFilter, number>
+  /** The number of people for each filter, with plus-ones and walk-ins. */
+  people: Record<GuestListFilter, number>
   /** How many people submitted the RSVP form but haven't confirmed it. They aren't in `guests`. */
   unconfirmed: number
   /** The number of guests on earlier pages. */

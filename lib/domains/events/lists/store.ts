@@ -311,7 +311,7 @@ export async function listNextEvents(
 /** A person’s RSVPs to events that are not over, soonest first. */
 export async function listMyRsvps(personId: string): Promise<UpcomingRsvp[]> {
   return db().$queryRaw<UpcomingRsvp[]>`
-    SELECT e."slug", e."title", e."startsAt", e."timeZone", ${guestStateSql('r')} AS "state",
+    SELECT r."eventId", e."slug", e."title", e."startsAt", e."timeZone", ${guestStateSql('r')} AS "state",
       event_is_canceled(e) AS "off"
       FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."personId" = ${personId}::uuid AND ${isUpcoming} AND event_is_public(e)

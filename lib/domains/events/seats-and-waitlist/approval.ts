@@ -70,17 +70,19 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
   },
 }
 
-export type PendingApprovals = { id: string; title: string; count: number }
+/** `count` is that of the RSVPs. `people` includes their plus-ones. */
+export type PendingApprovals = { id: string; title: string; count: number; people: number }
 
 /** The upcoming events with RSVPs that an organizer still has to approve, soonest first. */
 export async function listPendingApprovals(): Promise<PendingApprovals[]> {
   return db().$queryRaw<PendingApprovals[]>`
-    SELECT e."id", e."title", count(*)::int AS "count" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
+    SELECT e."id", e."title", count(*)::int AS "count", sum(1 + r."plusOnes")::int AS "people"
+      FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
      WHERE ${awaitsApprovalSql('r')} AND event_is_published_and_upcoming(e, clock_timestamp())
      GROUP BY e."id" ORDER BY e."startsAt", e."id"`
 }
 
-/** How many RSVPs wait for approval, by the id of their event. Empty for everyone but organizers. */
+/** How many people wait for approval, by the id of their event. Empty for everyone but organizers. */
 export async function getApprovalCounts(actor: Actor): Promise<ReadonlyMap<string, number>> {
-  return new Map(isOrganizer(actor) ? (await listPendingApprovals()).map(({ id, count }) => [id, count]) : [])
+  return new Map(isOrganizer(actor) ? (await listPendingApprovals()).map(({ id, people }) => [id, people]) : [])
 }

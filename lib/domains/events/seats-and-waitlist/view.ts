@@ -13,10 +13,6 @@ type Seats = {
 /** An event's seat counts as a list: one each for in person and online if it has separate seats, otherwise just one. */
 const poolsOf = (seats: Seats): readonly Seats[] => (seats.pools ? Object.values(seats.pools) : [seats])
 
-export function peopleCountText(count: number): string {
-  return t('{count, plural, one {# person} other {# people}}', { count })
-}
-
 /** A count such as "1 RSVP" or "12 RSVPs". Past events show it if their attendance wasn't counted. */
 export function rsvpCountText(count: number): string {
   return t('{count, plural, one {# RSVP} other {# RSVPs}}', { count })

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest'
-import { countSeatsTaken } from '#components/events/guests/guest-counts.ts'
 import { addWalkIn, checkIn } from '#domains/events/check-in/commands'
 import { getCheckInList } from '#domains/events/check-in/queries'
+import { checkInSummary } from '#domains/events/check-in/view'
 import { seatGuest } from '#domains/events/guests/commands'
+import { getGuests } from '#domains/events/guests/queries'
+import { guestListQuery } from '#domains/events/guests/schema'
 import { countSeatedPeopleByEvent } from '#domains/events/lists/store'
 import { readNotesEmailBacklog } from '#domains/events/notes-recipients/store-pending'
 import { getEvent, getEventWithGuestCounts } from '#domains/events/pages/queries'
@@ -11,6 +13,7 @@ import { getGuestListCsv } from '#domains/export/queries'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
+import { aTopic } from '#tests/integration/support/board'
 import { queued } from '#tests/integration/support/mails'
 import { aMember, anEvent, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/community/factories'
 
@@ -113,9 +116,25 @@ it('lists callers last, and has one number of seats with a walk-in and a plus-on
 
   expect(valued(await getCheckInList(olga, event.id)).guests.map(({ name }) => name)).toEqual(['Bo', 'Cy', 'Ana'])
 
-  const managed = valued(await getEventWithGuestCounts(olga, event.id))
-  expect(await getEvent(visitor, event.slug)).toMatchObject({ going: 4 })
+  const pools = { 'in-person': { going: 3 }, online: { going: 1 } }
+  expect(await getEvent(visitor, event.slug)).toMatchObject({ going: 4, pools })
   expect((await countSeatedPeopleByEvent([event.id])).get(event.id)).toBe(4)
-  expect(countSeatsTaken(managed)).toBe(4)
-  expect([countSeatsTaken(managed, 'in-person'), countSeatsTaken(managed, 'online')]).toEqual([3, 1])
+  expect(valued(await getGuests(olga, event.id, guestListQuery.parse({}))).people.going).toBe(4)
+})
+
+it('counts people on the guest list, so that its numbers add up and agree with check-in', async () => {
+  const event = await anEvent({ ...soon, startsAt: fromNow(hour / 6), plusOnes: 2, capacity: 7 })
+  const olga = await aMember('Olga', 'organizer')
+  const [ana, bo, di, ed] = [await aMember('Ana'), await aMember('Bo'), await aMember('Di'), await aMember('Ed')]
+  valued(await rsvpAsMember(ana, event.id, { plusOnes: 2 }))
+  for (const guest of [bo, di, ed]) valued(await rsvpAsMember(guest, event.id, { plusOnes: 1 }))
+  valued(await checkIn(olga, event.id, { personId: ana.id, came: true }))
+  valued(await addWalkIn(olga, event.id, cy()))
+  // The board shows that Bo is here, but says nothing about Bo's plus-one.
+  await aTopic({ sessionId: bo.sessionId, guest: null }, event.id)
+
+  const { people } = valued(await getGuests(olga, event.id, guestListQuery.parse({})))
+  expect(people).toMatchObject({ all: 10, going: 8, waitlisted: 2, came: 5, absent: 3 })
+  expect(checkInSummary(valued(await getCheckInList(olga, event.id)).guests)).toBe('5 of 8 here')
+  expect(await getEvent(visitor, event.slug)).toMatchObject({ going: 8, waiting: 2 })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { countExpectedGuests, expectedGuestsText } from '#components/events/guests/guest-counts.ts'
+import { countPeopleToApprove, hasExpectedGuests } from '#components/events/guests/guest-counts.ts'
 import { runBoardCommand } from '#domains/board/commands'
 import { getPersonalCalendarFeed } from '#domains/events/calendar/feeds'
 import { addWalkIn, checkIn } from '#domains/events/check-in/commands'
@@ -113,7 +113,9 @@ it('shows the same state in lists, counts, the export, calendars and emails', as
     unconfirmed: 1,
   })
   const { parties } = valued(await getEventWithGuestCounts(olga, event.id))
-  expect(expectedGuestsText(countExpectedGuests(parties))).toBe('1 person going, 2 on the waitlist, and 1 to approve')
+  expect(countPeopleToApprove(parties)).toBe(1)
+  const expected = parties.filter((party) => hasExpectedGuests([party])).map(({ state }) => state)
+  expect(expected.toSorted()).toEqual(['going', 'offered', 'to-approve', 'waitlisted'])
   expect([...(await getApprovalCounts(olga))]).toEqual([[event.id, 1]])
   expect([...(await getApprovalCounts(guests.going))]).toEqual([])
 

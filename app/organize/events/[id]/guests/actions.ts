@@ -2,9 +2,9 @@
 
 import { runForm } from '#app/_shared/run-form'
 import type { FormState } from '#components/ui/form/form-state.ts'
-import { addGuest, approveGuests, declineGuest, removeGuest, seatGuest } from '#domains/events/guests/commands'
-import { guestAddition, guestApproval, guestRemoval, guestSeating } from '#domains/events/guests/schema'
-import { isActiveRsvp, type RsvpState } from '#domains/events/rules-guest-state'
+import { addGuest, declineGuest, removeGuest, seatGuest } from '#domains/events/guests/commands'
+import { guestAddition, guestRemoval, guestSeating } from '#domains/events/guests/schema'
+import type { RsvpState } from '#domains/events/rules-guest-state'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 
@@ -15,18 +15,6 @@ export async function add(_before: FormState, form: FormData): Promise<FormState
     done: ({ id }, { status, isRepeat }) => {
       const done = status === 'going' ? 'guest-seated' : 'guest-queued'
       redirectWithConfirmation(paths.organizeGuests(id), isRepeat ? `${done}-already` : done)
-    },
-  })
-}
-
-/** Approves one RSVP or several. */
-export async function approve(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, guestApproval, {
-    command: (actor, { id, personId }) => approveGuests(actor, id, personId),
-    done: ({ id }, guests) => {
-      const states = guests.map(({ state }) => state).filter(isActiveRsvp)
-      const done = states.every((state) => state === 'going') ? 'approved' : 'approved-full'
-      redirectWithConfirmation(paths.organizeGuests(id), states.length > 0 ? done : 'guest-gone')
     },
   })
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { approve } from '#app/organize/guest-actions'
 import { formatEmailRecipients } from '#components/events/guests/format-email-recipients.ts'
-import { countSeatsTaken } from '#components/events/guests/guest-counts.ts'
 import { AddGuestForm } from '#components/events/guests/guest-forms.tsx'
 import { canCopyAddresses, GuestMenu } from '#components/events/guests/guest-menu.tsx'
 import { GuestTable } from '#components/events/guests/guest-table.tsx'
@@ -29,6 +29,8 @@ type Props = {
   /** The query string as it was sent. */
   asked: Record<string, string | string[] | undefined>
   guests: GuestsPage
+  /** The guests whom the page lists for approval, and who therefore get no row here. */
+  listedAbove: readonly { id: string }[]
   emptyText: string
 }
 
@@ -57,7 +59,6 @@ export async function GuestList(props: Props): Promise<ReactNode> {
     <>
       <GuestToolbar
         {...{ eventId, listQuery, inviteeCounts, inviteeFilter, past, addresses }}
-        seatsTaken={countSeatsTaken(event)}
         typed={typedSearchText.parse(asked.q)}
         found={guests}
       >
@@ -86,25 +87,28 @@ export async function GuestList(props: Props): Promise<ReactNode> {
   )
 }
 
-async function Rsvps({ event, past, mayChangeGuests, listQuery, guests, emptyText }: Props): Promise<ReactNode> {
+async function Rsvps(props: Props): Promise<ReactNode> {
+  const { event, past, mayChangeGuests, listQuery, guests, listedAbove, emptyText } = props
   if (guests.counts.all === 0) return <p className="text-muted">{emptyText}</p>
+
+  const rows = guests.guests.filter(({ id }) => !listedAbove.some((above) => above.id === id))
+  if (rows.length === 0 && listedAbove.length > 0) return null
 
   const actor = await currentActor()
   const pools = mayChangeGuests && guests.counts.waitlisted > 0 ? await getSeatPools(actor, event.id) : {}
-  const withoutRow = countSeatsTaken(event) - guests.counts.going
   return (
     <>
       <GuestTable
         {...{ listQuery, past, pools }}
         eventId={event.id}
         zone={event.timeZone}
-        seat={mayChangeGuests ? seat : null}
+        actions={mayChangeGuests ? { seat, approve } : null}
         addresses={maySeeEmailAddresses(actor)}
-        found={guests}
+        found={{ ...guests, guests: rows, found: guests.found - listedAbove.length }}
       />
-      {withoutRow > 0 ? (
+      {guests.people.all > guests.counts.all ? (
         <p className="mt-3 text-fine text-muted">
-          {t('Plus-ones and walk-ins take {count} of the seats, and have no row here.', { count: withoutRow })}
+          {t('The numbers above include plus-ones and walk-ins, who have no row here.')}
         </p>
       ) : null}
     </>

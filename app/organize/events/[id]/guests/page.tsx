@@ -2,6 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/_shared/guard'
 import { refusedPage } from '#app/organize/error-pages.tsx'
+import { approve } from '#app/organize/guest-actions'
 import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { RsvpsAwaitingApproval } from '#components/events/guests/approvals.tsx'
 import { AttendanceLine } from '#components/events/guests/attendance-line.tsx'
@@ -23,7 +24,7 @@ import { mayEditEvents } from '#domains/events/policy'
 import type { EventStatus } from '#domains/events/rules-status'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { approve, decline, remove } from './actions.ts'
+import { decline, remove } from './actions.ts'
 import { GuestList } from './guest-list.tsx'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: guests'), robots: { index: false } })
@@ -56,7 +57,7 @@ export default async function GuestsPage({
       <RsvpsAwaitingApproval
         event={event}
         guests={toApprove}
-        total={guests.counts['to-approve']}
+        total={{ rsvps: guests.counts['to-approve'], people: guests.people['to-approve'] }}
         approve={mayChangeGuests ? approve : null}
       />
       {mayChangeGuests && guestToRemove ? (
@@ -81,9 +82,10 @@ export default async function GuestsPage({
       ) : null}
       <GuestList
         {...{ event, past, mayChangeGuests, listQuery, asked, guests }}
+        listedAbove={toApprove}
         emptyText={emptyGuestListText(event.status, past)}
       />
-      <AttendanceLine withRsvp={guests.counts.came} total={total} past={past} />
+      <AttendanceLine total={total} past={past} />
       {onlyOnBoard.length > 0 ? (
         <p className="mt-6 wrap-anywhere">
           {tRich('Also on the board: {names}', { names: <bdi>{onlyOnBoard.join(', ')}</bdi> })}
@@ -114,9 +116,9 @@ function usesToolbar(
   { search, sort, page }: GuestListOptions,
   { show = 'all', open }: Record<string, unknown>,
 ): boolean {
-  if (show === 'to-approve') return false
+  const hasApprovals = show === 'all' || show === 'to-approve'
 
-  return Boolean(search || open) || show !== 'all' || sort !== 'order' || page > 1
+  return Boolean(search || open) || !hasApprovals || sort !== 'order' || page > 1
 }
 
 function emptyGuestListText(status: EventStatus, past: boolean): string {
