@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } f
 import { t } from '#lib/translation/t'
 import { Button } from './button.tsx'
 import { countDeviceTexts, deleteExpiredDeviceTexts } from './device-texts.ts'
+import { ignoreEarlyPress } from './ignore-early-press.ts'
 
 type Question = { count: number; answer(deletes: boolean): void }
 
@@ -44,6 +45,7 @@ function DeleteQuestion({ count, answer }: Question): ReactNode {
       aria-labelledby={`${id}-question`}
       aria-describedby={`${id}-text`}
       className="question"
+      onClickCapture={ignoreEarlyPress}
       onClose={({ currentTarget }) => answer(currentTarget.returnValue === 'delete')}
     >
       <h2 id={`${id}-question`} className="text-title">

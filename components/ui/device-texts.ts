@@ -32,10 +32,6 @@ export function storeDeviceText(author: Author, name: string, value: string, typ
   }
 }
 
-export function readDeviceText(authorId: string, name: string): string | null {
-  return readUnlessExpired(keyOf(authorId, name))
-}
-
 /** The values of an author's texts whose names start with `namePrefix`. */
 export function listDeviceTexts(authorId: string, namePrefix: string): string[] {
   return keysStartingWith(keyOf(authorId, namePrefix)).flatMap((key) => readUnlessExpired(key) ?? [])

@@ -1,8 +1,11 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
+import { ApproveForm } from '#components/events/guests/approve-form.tsx'
 import { TextInput } from '#components/ui/field.tsx'
+import type { FormAction } from '#components/ui/form/form-state.ts'
 import { type CheckInListView, checkInDetails, checkInSummary, searchCheckInList } from '#domains/events/check-in/view'
+import { guestDisplayName } from '#domains/events/guests/view'
 import { t } from '#lib/translation/t'
 import { CheckInListRow } from './check-in-row.tsx'
 import { SavingProblems } from './saving-problems.tsx'
@@ -20,10 +23,12 @@ type CheckInListProps = {
   /** The time from which hosts can add walk-in guests. Null for a canceled event or a draft. */
   opens: WalkInStart | null
   isOrganizer: boolean
+  approve: FormAction
 }
 
 /** The guest list for check-in. A check-in shows at once, and its request is retried until it is saved. */
-export function CheckInList({ eventId, list, past, hybrid, opens, isOrganizer }: CheckInListProps): ReactNode {
+export function CheckInList(props: CheckInListProps): ReactNode {
+  const { eventId, list, past, hybrid, opens, isOrganizer, approve } = props
   const { shown, total, unsaved, signedOut, refused, setCheckedIn, add } = useCheckIns(eventId, list)
   const [typed, setTyped] = useState('')
   const found = searchCheckInList(shown, typed)
@@ -67,7 +72,16 @@ export function CheckInList({ eventId, list, past, hybrid, opens, isOrganizer }:
             guest={guest}
             isOrganizer={isOrganizer}
             onPress={() => setCheckedIn({ personId: guest.personId, came: !guest.checkedIn })}
-          />
+          >
+            {isOrganizer && !past && guest.state === 'to-approve' ? (
+              <ApproveForm
+                action={approve}
+                eventId={eventId}
+                personId={guest.personId}
+                name={guestDisplayName(guest)}
+              />
+            ) : null}
+          </CheckInListRow>
         ))}
       </ul>
       {found.length > maxShownGuests ? (

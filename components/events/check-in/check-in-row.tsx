@@ -12,19 +12,22 @@ const ignorePressesMs = 500
 
 type Props = { guest: CheckInRow; isOrganizer: boolean; onPress: () => void }
 
-/** A guest and their button. The row has the same height in every state, so that a change moves no other row. */
-export function CheckInListRow({ guest, isOrganizer, onPress }: Props): ReactNode {
+/** A guest and their button, with `children` before it. The row has the same height in every state, so that a change moves no other row. */
+export function CheckInListRow({ guest, isOrganizer, onPress, children }: Props & { children?: ReactNode }): ReactNode {
   const status = checkInStatusText(guest)
 
   return (
-    <li className="grid min-h-14 grid-cols-[minmax(0,1fr)_8.5rem] items-center gap-2 border-b border-line pb-2">
+    <li className="grid min-h-14 grid-cols-[minmax(0,1fr)_minmax(8.5rem,auto)] items-center gap-2 border-b border-line pb-2">
       <WithAvatar name={guest.name}>
         <span className={status ? 'block' : 'block py-2.5'}>
           <bdi>{guestDisplayName(guest)}</bdi>
         </span>
         {status ? <span className="block truncate font-normal text-fine/5 text-muted">{status}</span> : null}
       </WithAvatar>
-      {guest.gone ? null : <CheckInButton guest={guest} isOrganizer={isOrganizer} onPress={onPress} />}
+      <div className={children ? 'flex gap-2' : 'grid'}>
+        {children}
+        {guest.gone ? null : <CheckInButton guest={guest} isOrganizer={isOrganizer} onPress={onPress} />}
+      </div>
     </li>
   )
 }

@@ -121,6 +121,9 @@ export function useCheckIns(eventId: string, initial: CheckInListView): CheckInS
     setTotal(total)
   }, [eventId])
 
+  // The page is rendered again after an approval.
+  useEffect(() => setGuests((rows) => withLatestGuests(rows, initial.guests)), [initial.guests])
+
   const sync = useCallback(async () => {
     if (busy.current) return
 

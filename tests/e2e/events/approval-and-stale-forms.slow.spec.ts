@@ -20,7 +20,7 @@ test('an organizer reads answers, declines one RSVP with a reason, and approves 
   const { id, slug } = await publishEvent(page, `By approval ${newId().slice(0, 6)}`)
   await edit(page.request, id, { approves: true, questions: 'Lunch? Vegan | Meat' })
   const guest = await browser.newPage({ baseURL: baseURL ?? '' })
-  const emails = { Ana: freshAddress('ana'), Bo: freshAddress('bo'), Cy: freshAddress('cy') }
+  const emails = { Di: freshAddress('di'), Ana: freshAddress('ana'), Bo: freshAddress('bo'), Cy: freshAddress('cy') }
   for (const [name, email] of Object.entries(emails)) {
     await request.post(`/api/events/${slug}/rsvps`, { data: { name, email, topic: `${name}’s topic` } })
     await guest.goto(await awaitConfirmLink(request, email))
@@ -31,6 +31,10 @@ test('an organizer reads answers, declines one RSVP with a reason, and approves 
   await edit(page.request, id, { questions: 'Who sent you?\nYour lunch? Vegan bowl | Meat' })
   await guest.reload()
   await expect(guest.getByLabel('Your lunch?')).toHaveValue('Vegan')
+
+  await page.goto(`/organize/events/${id}/door`)
+  await page.getByRole('button', { name: 'Approve Di' }).click()
+  await expect(page.getByRole('button', { name: 'Check in Di' })).toBeVisible()
 
   await page.goto(`/organize/events/${id}/guests`)
   await expect(page.getByRole('listitem').filter({ hasText: 'Cy’s topic' })).toContainText('Lunch? Vegan')
@@ -47,7 +51,7 @@ test('an organizer reads answers, declines one RSVP with a reason, and approves 
   await page.getByRole('button', { name: 'Decline RSVP' }).click()
   expect((await awaitMail(request, emails.Cy, /RSVP declined/)).text).toContain('This one is for members.')
   await page.getByRole('button', { name: 'Approve all' }).click()
-  await expect(page.getByRole('row', { name: /Going/ })).toHaveCount(2)
+  await expect(page.getByRole('row', { name: /Going/ })).toHaveCount(3)
   await guest.reload()
   await expect(guest.getByText('An organizer declined your RSVP.')).toBeVisible()
   await expect(guest.getByText('We’ll email you the link')).toHaveCount(0)

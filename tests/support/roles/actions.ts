@@ -152,6 +152,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: 'sign-in-first sign-in-first organizers-only organizers-only organizers-only done done',
     send: ({ event: { id }, personIds }) => ({ id, personId: personIds.attendee ?? '', came: 'true' }),
   },
+  'organize/events/[id]/door/actions.ts approveAtCheckIn': {
+    cells: organizersOnly,
+    send: ({ event: { id }, unknown }) => ({ id, personId: unknown }),
+  },
   'organize/events/[id]/guests/actions.ts add': {
     cells: organizersOnly,
     send: ({ event: { id } }) => ({ id, name: 'Ana', email: 'a-guest-by-api@example.org' }),

@@ -13,7 +13,7 @@ import { getCheckInEvent } from '#domains/events/pages/queries'
 import { mayEditEvents } from '#domains/events/policy'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { tick } from './actions.ts'
+import { approveAtCheckIn, tick } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: check-in'), robots: { index: false } })
 
@@ -56,6 +56,7 @@ export default async function DoorPage({
         eventId={id}
         isOrganizer={mayEditEvents(actor)}
         list={door.value}
+        approve={approveAtCheckIn}
         hybrid={event.value.mode === 'hybrid'}
         past={event.value.overAt <= now}
         opens={opensAt && { at: opensAt.toISOString(), now: opensAt <= now }}
