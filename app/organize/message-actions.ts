@@ -5,6 +5,7 @@ import { runForm } from '#app/_shared/run-form'
 import type { FormState } from '#components/ui/form/form-state.ts'
 import {
   cancelScheduledMessage,
+  deleteMessageDraft,
   saveOrSendPreviewedMessage,
   stopWaitingMessage,
   takeMessageOffRsvpPage,
@@ -12,21 +13,23 @@ import {
 import { getMessage } from '#domains/events/messages/queries'
 import { eventMessageRef, messageBody, messageRef } from '#domains/events/messages/schema'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 
 // The timestamp gives each success its own URL, so that the page resets the form.
-const redirectToMessage = (eventId: string | null, id: string, what: string, later = '') =>
-  redirect(`${paths.organizeMessage(eventId, id)}?done=${what}&at=${Date.now()}${later}`)
+const redirectToMessage = (eventId: string | null, id: string, what: string) =>
+  redirect(`${paths.organizeMessage(eventId, id)}?done=${what}&at=${Date.now()}`)
 
-/** Saves a message and, depending on the button, sends a test to the organizer or sends it to its recipients. */
+/** Depending on the button, saves a message, sends it to its recipients, or sends the organizer a test. */
 export async function write(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, messageBody, {
     command: saveOrSendPreviewedMessage,
-    done: ({ eventId, id, intent, date, time }, { needsPreview }) => {
-      if (intent === 'send' && !needsPreview)
-        return redirectToMessage(eventId, id, date ? 'message-scheduled' : 'message-sent')
-      const what = { save: 'saved', try: 'message-tried', send: 'message-changed' }[intent]
-      return redirectToMessage(eventId, id, what, `&${new URLSearchParams({ date: date ?? '', time: time ?? '' })}`)
+    done: ({ eventId, id, intent, date }, { needsPreview }, values) => {
+      if (intent === 'try') return { failure: null, values }
+      if (intent === 'save') return redirectToMessage(eventId, id, 'saved')
+      if (needsPreview) return redirectToMessage(eventId, id, 'message-changed')
+
+      return redirectToMessage(eventId, id, date ? 'message-scheduled' : 'message-sent')
     },
     stale: async (actor, { eventId, id }, values) => {
       const theirs = await getMessage(actor, { eventId, id, page: 1 }, readTopicTeaser)
@@ -41,6 +44,13 @@ export async function stop(_before: FormState, form: FormData): Promise<FormStat
   return runForm(form, messageRef, {
     command: (actor, { id, eventId }) => cancelScheduledMessage(actor, id, eventId),
     done: ({ id, eventId }) => redirectToMessage(eventId, id, 'message-stopped'),
+  })
+}
+
+export async function deleteDraft(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, messageRef, {
+    command: (actor, { id, eventId }) => deleteMessageDraft(actor, id, eventId),
+    done: ({ eventId }) => redirectWithConfirmation(paths.organizeMessages(eventId), 'deleted'),
   })
 }
 

@@ -188,7 +188,7 @@ function previewHeadingOf({ items, found, added }: Report): string {
 
 const peopleButtonLabelOf = (count: number, { consent }: ImportOptions) =>
   consent === 'ask'
-    ? t('Email {count, plural, one {# person} other {# people}}', { count })
+    ? t('Email {count, plural, one {# person} other {# people}} now', { count })
     : t('Import {count, plural, one {# person} other {# people}}', { count })
 
 const progressLabelOf = ({ reading, done, total }: Progress) =>

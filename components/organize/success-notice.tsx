@@ -13,7 +13,6 @@ const successMessages = perLanguage(() => ({
   announced: t('Your email is on its way to subscribers.'),
   'message-changed': t('Saved, but not sent yet. Check the new preview, then send it.'),
   'topics-accepted': t('Added. Invitations and reminders now list these topics.'),
-  'message-tried': t('It’s on its way to you. Check your inbox.'),
   'message-sent': t('Your message is on its way.'),
   'message-scheduled': t('Scheduled. You can change or stop it until then.'),
   'message-stopped': t('Stopped. It’s a draft again.'),

@@ -16,9 +16,11 @@ export type AuditActions = {
   'news-saved': { subject: 'site' }
   'news-sent': { subject: 'site' }
   'news-stopped': { subject: 'site' }
+  'news-deleted': { subject: 'site' }
   'message-saved': { subject: 'event' }
   'message-sent': { subject: 'event' }
   'message-stopped': { subject: 'event' }
+  'message-deleted': { subject: 'event' }
   'message-taken-off': { subject: 'event' }
   'reminder-switched': { subject: 'event'; detail: { to: 'on' | 'off' } }
   'event-deleted': { subject: 'event' }

@@ -230,6 +230,7 @@ const laterGuest = inOrder(
   messages.writeToSeated,
   guests.giveUpSeat,
   messages.takeOff,
+  messages.scheduleAndDelete,
   messages.writeToSeated,
   maybe(organizer.move),
 )

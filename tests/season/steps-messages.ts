@@ -1,6 +1,12 @@
 import * as fc from 'fast-check'
-import { saveOrSendMessage, stopWaitingMessage, takeMessageOffRsvpPage } from '#domains/events/messages/commands'
-import { getRsvpPageMessages } from '#domains/events/messages/queries'
+import {
+  cancelScheduledMessage,
+  deleteMessageDraft,
+  saveOrSendMessage,
+  stopWaitingMessage,
+  takeMessageOffRsvpPage,
+} from '#domains/events/messages/commands'
+import { getMessages, getRsvpPageMessages } from '#domains/events/messages/queries'
 import { messageBody } from '#domains/events/messages/schema'
 import { setEmailsPerDay } from '#domains/mail/daily-limit'
 import { db } from '#lib/db/client'
@@ -31,6 +37,27 @@ export const writeToSeated = userStep(
     }
 
     return saveOrSendMessage(scene.world.organizer, messageBody.parse({ ...text, going: true, intent: 'send' }))
+  },
+)
+
+export const scheduleAndDelete = userStep(
+  'A message about EVENT is scheduled, stopped and deleted',
+  ['organizer'],
+  {},
+  async ({ world: { organizer }, event }) => {
+    const [id, later] = [newId(), { date: '2099-01-18', time: '09:00' }]
+    const text = { id, eventId: event.id, subject: 'Slides', markdown: 'Bring none.', going: true, intent: 'send' }
+    const scheduled = await saveOrSendMessage(organizer, messageBody.parse({ ...text, ...later }))
+    if (!scheduled.ok) return scheduled
+
+    await cancelScheduledMessage(organizer, id, event.id)
+    if ((await db().guestMessage.findUnique({ where: { id } }))?.draftDate !== later.date)
+      throw new Breach('Messages: a draft keeps its date', labelOf(event))
+
+    const deleted = await deleteMessageDraft(organizer, id, event.id)
+    if ((await getMessages(organizer, event.id)).some((message) => message.id === id))
+      throw new Breach('Messages: a draft can be deleted', labelOf(event))
+    return deleted
   },
 )
 

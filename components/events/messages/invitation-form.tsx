@@ -1,15 +1,17 @@
 'use client'
 
-import type { ReactNode, SyntheticEvent } from 'react'
+import { type ReactNode, type SyntheticEvent, useState } from 'react'
 import { type FieldProps, TextArea, TextInput } from '#components/ui/field.tsx'
 import { ErrorSummary } from '#components/ui/form/error-summary.tsx'
-import type { FormAction, FormValues } from '#components/ui/form/form-state.ts'
+import { type FormAction, type FormValues, formValues } from '#components/ui/form/form-state.ts'
 import { useForm } from '#components/ui/form/use-form.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { t } from '#lib/translation/t'
 import type { InvitationStage } from './invitation-stage.ts'
+import { scheduleLabel } from './message-labels.ts'
 import { AddTopicsButton } from './new-topics.tsx'
+import { TestSentNotice } from './test-sent-notice.tsx'
 
 const scope = 'invitation'
 
@@ -19,6 +21,9 @@ type Props = {
   values: FormValues
   stage: InvitationStage
   recipients: number
+  /** The day on which it would go out, for each number of days before the event, from 1. */
+  days: readonly string[]
+  today: string
   /** Whether there are new topics, and if so, whether adding them is the main button. */
   adding: 'nothing' | 'main' | 'secondary'
   /** The notice about the daily limit, if there is one. */
@@ -34,22 +39,34 @@ export function InvitationForm({
   values,
   stage,
   recipients,
+  days,
+  today,
   adding,
   forecast,
   action,
   children,
 }: Props): ReactNode {
-  const { state, failure, submit, field, hasError } = useForm(action, {
+  const { state, failure, submit, field, typed, hasError } = useForm(action, {
     scope,
-    defaults: (result) => (result.failure ? result.values : values),
+    defaults: (result) => (result.values.id ? result.values : values),
   })
+  // Unset until someone types, so that without scripts the button never names a day that the field no longer has.
+  const [typedDays, setTypedDays] = useState<string>()
+  const day = stage === 'held' ? undefined : days[Number(typedDays) - 1]
   // Not translated: a storage key.
   const draftName = `invitation ${values.id}`
   const sendingIsMain = adding !== 'main' && stage !== 'scheduled'
   const send = <SendButton {...{ stage, recipients }} isMain={sendingIsMain} />
 
   return (
-    <form action={submit} className="contents">
+    <form
+      action={submit}
+      onInput={({ currentTarget }) => setTypedDays(formValues(new FormData(currentTarget)).inviteDays)}
+      onReset={() => setTypedDays(undefined)}
+      className="contents"
+    >
+      {/* Enter presses a form's first button, and the only field that takes Enter is that of the days. */}
+      <button type="submit" name="intent" value="schedule" tabIndex={-1} aria-hidden className="sr-only" />
       <div className="invitation-start grid gap-2">
         <UnsavedDraft who={who} name={draftName} answer={state} />
         <ErrorSummary failure={failure} scope={scope} />
@@ -57,7 +74,6 @@ export function InvitationForm({
         <input type="hidden" name="topics" value={values.topics} />
         <TextArea {...field('note')} label={t('Personal note')} rows={2} optional />
         <div className="flex flex-wrap gap-2">
-          {/* This button comes first, so that pressing Enter in a field saves instead of sending. */}
           <SubmitButton name="intent" value="save" variant="secondary" size="small">
             {t('Save and preview')}
           </SubmitButton>
@@ -65,6 +81,7 @@ export function InvitationForm({
             {t('Send me a test')}
           </SubmitButton>
         </div>
+        <TestSentNotice state={state} />
       </div>
       {children}
       {adding === 'nothing' ? null : <AddTopicsButton isMain={adding === 'main'} />}
@@ -75,7 +92,8 @@ export function InvitationForm({
           <Schedule
             field={field('inviteDays')}
             isMain={sendingIsMain}
-            isOpen={hasError('inviteDays')}
+            isOpen={hasError('inviteDays') || typed.inviteDays !== values.inviteDays}
+            label={day ? scheduleLabel(day, today) : t('Save schedule')}
             title={stage === 'scheduled' || stage === 'held' ? t('Change the day') : t('Send it later')}
           />
         )}
@@ -109,22 +127,28 @@ function SendButton({
       value={stage === 'sent' ? 'send-late' : 'send'}
       variant={isMain ? 'primary' : 'secondary'}
     >
-      {t('Send to {count, plural, one {# subscriber} other {# subscribers}}', { count: recipients })}
+      {t('Send to {count, plural, one {# subscriber} other {# subscribers}} now', { count: recipients })}
     </SubmitButton>
   )
 }
 
-type ScheduleProps = { field: Omit<FieldProps, 'label'>; title: string; isOpen: boolean; isMain: boolean }
+type ScheduleProps = {
+  field: Omit<FieldProps, 'label'>
+  title: string
+  label: string
+  isOpen: boolean
+  isMain: boolean
+}
 
 /** While it is open, CSS tones Send down, so that no one takes it for the way to save the day. */
-function Schedule({ field, title, isOpen, isMain }: ScheduleProps): ReactNode {
+function Schedule({ field, title, label, isOpen, isMain }: ScheduleProps): ReactNode {
   return (
     <details className="fold" open={isOpen} onToggle={showIfOpened}>
       <summary>{title}</summary>
       <div className="mt-2 grid justify-items-start gap-3">
         <TextInput {...field} inputMode="numeric" label={t('Days before the event')} optional />
-        <SubmitButton name="intent" value="save" variant={isMain ? 'primary' : 'secondary'}>
-          {t('Save schedule')}
+        <SubmitButton name="intent" value="schedule" variant={isMain ? 'primary' : 'secondary'}>
+          {label}
         </SubmitButton>
       </div>
     </details>

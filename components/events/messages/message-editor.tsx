@@ -13,6 +13,7 @@ import type { MessageView } from '#domains/events/messages/queries'
 import { isolateBidi } from '#domains/mail/render-html-and-text'
 import { forecastSentencesOf, waitingForLimitText } from '#domains/mail/rules-daily-limit'
 import { paths } from '#lib/paths'
+import { localDateOf } from '#lib/time/dates'
 import { formatDayBeside } from '#lib/time/local-format'
 import { zoneName } from '#lib/time/zone-names'
 import { t } from '#lib/translation/t'
@@ -26,13 +27,12 @@ type Props = {
   message: MessageView
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
-  /** The date and time that were typed before the last save. A draft doesn't store them, so the URL does. */
-  later: { date?: unknown; time?: unknown }
   membersOnly: boolean
   /** Whether a new message starts with the waitlist checked too. */
   withWaitlist?: boolean
   write: FormAction
   stop: FormAction
+  deleteDraft: FormAction
   stopWaiting: FormAction
 }
 
@@ -41,11 +41,11 @@ export function MessageEditor({
   id,
   message,
   who,
-  later,
   membersOnly,
   withWaitlist,
   write,
   stop,
+  deleteDraft,
   stopWaiting,
 }: Props): ReactNode {
   const { event, timeZone, state, saved, forecast, waiting, outcome, post } = message
@@ -56,11 +56,14 @@ export function MessageEditor({
         <Notice title={t('This message is scheduled.')} className="mb-12">
           <SingleButtonForm action={stop} fields={ids} className="grid justify-items-start gap-3">
             <p>
-              {tRich('It goes to {count, plural, one {# person} other {# people}} on {date} ({zone}).', {
-                count: saved.recipients,
-                date: <Timestamp at={saved.sendAt} zone={timeZone} />,
-                zone: zoneName(timeZone),
-              })}
+              {tRich(
+                'It goes out on {date} ({zone}). So far, {count, plural, =0 {no one} one {# person} other {# people}} would get it.',
+                {
+                  count: saved.recipients,
+                  date: <Timestamp at={saved.sendAt} zone={timeZone} />,
+                  zone: zoneName(timeZone),
+                },
+              )}
             </p>
             {forecast ? <p>{forecastSentencesOf(forecast).join(' ')}</p> : null}
             <SubmitButton variant="secondary">{t('Change or stop it')}</SubmitButton>
@@ -102,10 +105,9 @@ export function MessageEditor({
             values={{
               ...messageFormValues(message, ids),
               ...(withWaitlist && !saved && { waitlist: 'on' }),
-              date: String(later.date ?? ''),
-              time: String(later.time ?? ''),
             }}
             zone={zoneName(timeZone)}
+            today={localDateOf(new Date(), timeZone)}
             recipients={saved?.recipients ?? 0}
             forecast={forecast}
             counts={message.counts}
@@ -114,6 +116,18 @@ export function MessageEditor({
             isNew={!saved}
             hasPools={Boolean(event?.separateSeats || saved?.pool)}
           />
+          {saved ? (
+            <SingleButtonForm action={deleteDraft} fields={ids} className="mt-6 grid justify-items-start gap-3">
+              <ConfirmButton
+                variant="quiet"
+                question={t('Delete this draft?')}
+                text={t('You can’t undo this.')}
+                yes={t('Delete draft')}
+              >
+                {t('Delete draft')}
+              </ConfirmButton>
+            </SingleButtonForm>
+          ) : null}
         </Section>
       ) : null}
       {post && event ? <LinkedInPost text={post} slug={event.slug} membersOnly={membersOnly} /> : null}
@@ -121,7 +135,7 @@ export function MessageEditor({
   )
 }
 
-function messageFormValues({ saved }: MessageView, ids: { id: string; eventId: string }): FormValues {
+function messageFormValues({ saved, when }: MessageView, ids: { id: string; eventId: string }): FormValues {
   const chosen = Object.fromEntries(
     (saved?.audience ?? [ids.eventId ? 'going' : 'subscribers']).map((each) => [each, 'on']),
   )
@@ -133,6 +147,8 @@ function messageFormValues({ saved }: MessageView, ids: { id: string; eventId: s
     revision: String(saved?.revision ?? 0),
     subject: saved?.subject ?? '',
     markdown: saved?.markdown ?? '',
+    date: when?.date ?? '',
+    time: when?.time ?? '',
   }
 }
 

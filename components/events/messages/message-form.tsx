@@ -1,10 +1,10 @@
 'use client'
 
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { SendingForecastNotice } from '#components/mail/sending-forecast-notice.tsx'
 import { Checkbox, Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { ErrorSummary } from '#components/ui/form/error-summary.tsx'
-import type { FormAction, FormValues } from '#components/ui/form/form-state.ts'
+import { type FormAction, type FormValues, formValues } from '#components/ui/form/form-state.ts'
 import { useForm } from '#components/ui/form/use-form.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
@@ -12,7 +12,8 @@ import { type Audience, audiences } from '#domains/events/messages/rules'
 import type { SendingForecast } from '#domains/mail/rules-daily-limit'
 import { formatNumber } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { audienceLabels } from './message-labels.ts'
+import { audienceLabels, scheduleLabel } from './message-labels.ts'
+import { TestSentNotice } from './test-sent-notice.tsx'
 
 const scope = 'message'
 
@@ -30,6 +31,7 @@ type Props = {
   /** Whether the message can be limited to in-person or online guests. */
   hasPools: boolean
   zone: string
+  today: string
   /** How many people would get the message as it is saved. */
   recipients: number
   forecast: SendingForecast | null
@@ -46,18 +48,26 @@ export function MessageForm({
   isNew,
   hasPools,
   zone,
+  today,
   recipients,
   forecast,
 }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
-    defaults: (result) => (result.failure ? result.values : values),
+    defaults: (result) => (result.values.id ? result.values : values),
   })
+  const [date, setDate] = useState(typed.date ?? '')
   // Not translated: a storage key.
   const draftName = isNew ? `new message ${values.eventId}` : `message ${values.id}`
+  const maySend = !isNew && (recipients > 0 || date !== '')
   const labelOf = (audience: Audience) => (audience === 'last' ? lastTimeLabel : audienceLabels()[audience].label)
   return (
-    <form action={submit} className="grid max-w-[46rem] gap-6">
+    <form
+      action={submit}
+      onInput={({ currentTarget }) => setDate(formValues(new FormData(currentTarget)).date ?? '')}
+      onReset={() => setDate(typed.date ?? '')}
+      className="grid max-w-[46rem] gap-6"
+    >
       <UnsavedDraft who={who} name={draftName} answer={state} />
       <ErrorSummary failure={failure} scope={scope} />
       <input type="hidden" name="id" value={typed.id} readOnly />
@@ -140,16 +150,20 @@ export function MessageForm({
         </div>
       </fieldset>
       <SendingForecastNotice forecast={forecast} />
+      <TestSentNotice state={state} />
+      <input type="hidden" name="buttonDate" value={date} />
       <div className="flex flex-wrap gap-3">
-        <SubmitButton name="intent" value="save" variant={recipients > 0 ? 'secondary' : 'primary'}>
+        <SubmitButton name="intent" value="save" variant={maySend ? 'secondary' : 'primary'}>
           {t('Save and preview')}
         </SubmitButton>
         <SubmitButton name="intent" value="try" variant="secondary">
           {t('Send me a test')}
         </SubmitButton>
-        {recipients > 0 ? (
+        {maySend ? (
           <SubmitButton name="intent" value="send">
-            {t('Send to {count, plural, one {# person} other {# people}}', { count: recipients })}
+            {date
+              ? scheduleLabel(date, today)
+              : t('Send to {count, plural, one {# person} other {# people}} now', { count: recipients })}
           </SubmitButton>
         ) : isNew ? null : (
           <p className="self-center text-muted">{t('No one would get it yet.')}</p>

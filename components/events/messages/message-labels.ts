@@ -1,5 +1,6 @@
 import type { Audience, MessageState } from '#domains/events/messages/rules'
 import { perLanguage } from '#lib/language'
+import { formatDayBeside } from '#lib/time/local-format'
 import { t } from '#lib/translation/t'
 
 export const audienceLabels = perLanguage(
@@ -26,3 +27,10 @@ export const messageStateLabels = perLanguage(
     sent: t('Sent'),
   }),
 )
+
+/** The button that schedules an email. Both days are written as 2026-12-10; a field can also hold one that doesn't exist. */
+export function scheduleLabel(day: string, today: string): string {
+  return Number.isNaN(Date.parse(day))
+    ? t('Save schedule')
+    : t('Schedule for {day}', { day: formatDayBeside(day, today) })
+}

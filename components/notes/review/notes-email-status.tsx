@@ -6,8 +6,9 @@ import type { FormAction } from '#components/ui/form/form-state.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { NotesEmails } from '#domains/events/notes-recipients/queries'
-import { countReached } from '#domains/events/notes-recipients/rules'
+import { countReached, notesEmailWaitMs } from '#domains/events/notes-recipients/rules'
 import { waitingForLimitText } from '#domains/mail/rules-daily-limit'
+import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 type Props = {
@@ -43,7 +44,9 @@ export function NotesEmailStatus({ eventId, emails, timing, membersOnly, actions
           <EmailButton
             action={actions.newLink}
             fields={{ eventId }}
-            label={t('Email the new link to {count, plural, one {# person} other {# people}}', { count: dueNewLink })}
+            label={t('Email the new link to {count, plural, one {# person} other {# people}} now', {
+              count: dueNewLink,
+            })}
           />
         ) : null}
         {/* Before the event's end, the button could send nothing. */}
@@ -55,7 +58,13 @@ export function NotesEmailStatus({ eventId, emails, timing, membersOnly, actions
           <EmailButton
             action={actions.email}
             fields={{ eventId }}
-            label={t('Email the notes to {count, plural, one {# person} other {# people}}', { count: due })}
+            label={
+              timing.isOver
+                ? t('Email the notes to {count, plural, one {# person} other {# people}} now', { count: due })
+                : t('Email the notes to {count, plural, one {# person} other {# people}} after the event', {
+                    count: due,
+                  })
+            }
           />
         ) : null}
       </div>
@@ -65,8 +74,8 @@ export function NotesEmailStatus({ eventId, emails, timing, membersOnly, actions
             action={actions.email}
             fields={{ eventId, emailsSubscribers: 'on' }}
             label={t(
-              'Email {count, plural, one {the subscriber who doesn’t} other {the # subscribers who don’t}} have them',
-              { count: offer.count },
+              'Email {count, plural, one {# more subscriber} other {# more subscribers}} in {minutes, number} minutes',
+              { count: offer.count, minutes: notesEmailWaitMs / minuteMs },
             )}
           />
           {membersOnly ? null : <p className="text-muted">{anyoneCanSubscribeText()}</p>}

@@ -110,13 +110,21 @@ export type MailPayloads = {
     tagged?: true
     unanswered?: true
     test?: true
+    /** What a test shows instead of the saved message. */
+    unsaved?: { eventId: string | null; subject: string; markdown: string; audience: string[] }
     published?: true
   }
   /**
    * Announces an event to a subscriber. Without `subscriptionId`, it is a test that an organizer requested. `isFirst` unless
    * another email has invited them.
    */
-  'event-announced': { eventId: string; subscriptionId?: string; isFirst?: boolean }
+  'event-announced': {
+    eventId: string
+    subscriptionId?: string
+    isFirst?: boolean
+    /** What a test shows instead of the saved note and topics. */
+    unsaved?: { inviteNote: string; inviteTopics: string }
+  }
   /** `published` is set if the email also reports that the event's draft was published. */
   'moderator-chosen': { eventId: string; published?: true }
   'moderator-released': { eventId: string }

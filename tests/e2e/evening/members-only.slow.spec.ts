@@ -146,7 +146,7 @@ async function invite() {
 
   await laptop.goto(overview)
   await press(laptop, 'Write the invitation')
-  await press(laptop, 'Send to 1 subscriber')
+  await press(laptop, 'Send to 1 subscriber now')
 }
 
 async function askAndTakeBack(email: string) {

@@ -51,15 +51,14 @@ test('an organizer writes to guests: preview, a post, to themselves first, later
   // A change after the preview is saved instead of sent, and a typed time stays.
   await page.getByLabel('Message', { exact: true }).fill('There’s **no** dishwasher. Really.')
   await page.getByLabel(/^Time/).fill('08:15')
-  await page.getByRole('button', { name: 'Send to 1 person' }).click()
+  await page.getByRole('button', { name: 'Send to 1 person now' }).click()
   await expect(page.getByText('Saved, but not sent yet.')).toBeVisible()
   await expect(preview.getByText('Really.').last()).toBeVisible()
   await expect(page.getByLabel(/^Time/)).toHaveValue('08:15')
 
+  await page.getByLabel('Date').fill('2099-01-18')
   const schedule = async () => {
-    await page.getByLabel('Date').fill(new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10))
-    await page.getByLabel(/^Time/).fill('09:30')
-    await page.getByRole('button', { name: 'Send to 1 person' }).click()
+    await page.getByRole('button', { name: 'Schedule for January 18, 2099' }).click()
     await expect(page.getByText('This message is scheduled.')).toBeVisible()
   }
   await schedule()
@@ -76,7 +75,9 @@ test('an organizer writes to guests: preview, a post, to themselves first, later
   await page.goto(`/organize/events/${id}/messages`)
   await expect(page.getByRole('listitem').filter({ hasText: subject })).toContainText('Draft')
   await page.getByRole('link', { name: subject }).click()
-  await page.getByRole('button', { name: 'Send to 1 person' }).click()
+  await page.getByLabel('Date').clear()
+  await page.getByLabel(/^Time/).clear()
+  await page.getByRole('button', { name: 'Send to 1 person now' }).click()
   await expect(page.getByText('Your message is on its way.')).toBeVisible()
   await expect.poll(got).toBe(1)
   await expect(async () => {

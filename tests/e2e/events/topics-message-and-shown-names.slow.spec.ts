@@ -38,7 +38,7 @@ test('an invited person gets the topics, can’t make it, and then comes after a
   await main.locator(`a[href*="${event.id}"]`, { hasText: 'Send the topics to the one' }).click()
   await expect(page.frameLocator('iframe').getByText('Clock skew')).toBeVisible()
   expect(await sidewaysFindings(page)).toEqual([])
-  await main.getByRole('button', { name: 'Send these topics to the one who hasn’t answered' }).click()
+  await main.getByRole('button', { name: 'Send these topics now to the one who hasn’t answered' }).click()
   await expect(page.getByText('Your message is on its way.')).toBeVisible()
 
   await page.context().clearCookies()

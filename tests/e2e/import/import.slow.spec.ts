@@ -88,7 +88,7 @@ test('an organizer pastes guests and asks them, and one confirms', async ({ page
   await page.getByLabel('Ask them first').check()
   await page.getByLabel('Where is this list from?').fill('Our form')
   await page.getByLabel('Your message').fill('We moved.')
-  await page.getByRole('button', { name: 'Email 1 person' }).click()
+  await page.getByRole('button', { name: 'Email 1 person now' }).click()
   const mail = await awaitMail(request, email, /You’re invited/)
   expect(mail.text).toMatch(/We moved\..*from “Our form”/s)
 
@@ -114,7 +114,7 @@ test('an organizer imports guests and writes to them, also to those who wait', a
   await page.getByLabel('Subject').fill('We moved')
   await page.getByRole('textbox', { name: 'Message' }).fill('This is our new site.')
   await page.getByRole('button', { name: 'Save and preview' }).click()
-  await page.getByRole('button', { name: 'Send to 2 people' }).click()
+  await page.getByRole('button', { name: 'Send to 2 people now' }).click()
   for (const email of [going, waiting]) await awaitMail(request, email, /We moved/)
 })
 

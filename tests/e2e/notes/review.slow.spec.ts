@@ -117,7 +117,7 @@ for (const javaScriptEnabled of [true, false])
         await expect(page.getByRole('textbox', { name: 'Link to these notes' })).toHaveValue(/\?key=/)
         for (const words of [/We’ll email the notes to 1 person at/, /correct the page at any time/, /^Next up/])
           await expect(page.getByText(words)).toBeVisible()
-        await expect(button(page, /^Email the .*subscribers? who do(esn|n)’t have them$/)).toBeVisible()
+        await expect(button(page, /^Email \d+ more subscribers? in 10 minutes$/)).toBeVisible()
         if (javaScriptEnabled) expect(await countOwnWords(page)).toBeLessThanOrEqual(70)
         if (javaScriptEnabled) expect(await axeFindings(page)).toEqual([])
 

@@ -133,6 +133,7 @@ it('writes, tries out, schedules, stops and sends a message, and says who got it
   expect(await ask(message.POST, which, { action: 'try', ...text })).toBeNull()
   await deliver()
   expect((await mailbox(olga.email))[0]).toMatchObject({ subject: expect.stringContaining('Bring a mug') })
+  expect(await ask(message.POST, which, { action: 'save', ...text })).toBeNull()
   expect(await ask(message.POST, which, { action: 'save', ...text })).toBe('edited-meanwhile')
 
   const later = { date: '2099-01-07', time: '09:00' }

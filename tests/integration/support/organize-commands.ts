@@ -11,9 +11,10 @@ import {
   unpublishEvent,
 } from '#domains/events/edit/commands'
 import { editEventByRequest } from '#domains/events/edit/commands-api'
-import { announceEvent } from '#domains/events/invitations/commands'
+import { announceEvent, announceEventOrRefuseRepeat } from '#domains/events/invitations/commands'
 import {
   cancelScheduledMessage,
+  deleteMessageDraft,
   saveOrSendMessage,
   saveOrSendPreviewedMessage,
   stopWaitingMessage,
@@ -173,6 +174,12 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id } = await anEvent()
     return { run: (actor) => announceEvent(actor, id), act: 'event-announced', subjectId: id, again: 'ok' }
   },
+  announceEventOrRefuseRepeat: async () => {
+    await aSubscriber()
+    const { id } = await anEvent()
+    const run = (actor: Actor) => announceEventOrRefuseRepeat(actor, id, { action: 'send' })
+    return { run, act: 'event-announced', subjectId: id, again: 'already-sent' }
+  },
   saveOrSendMessage: async () => {
     await aSubscriber()
     const { id: eventId } = await anEvent()
@@ -200,6 +207,12 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
       subjectId: eventId,
       again: 'ok',
     }
+  },
+  deleteMessageDraft: async () => {
+    const [{ id: eventId }, id] = [await anEvent(), newId()]
+    await db().guestMessage.create({ data: { id, eventId, subject: 'Hello', markdown: 'See you.', tree: {} } })
+    const run = (actor: Actor) => deleteMessageDraft(actor, id, eventId)
+    return { run, act: 'message-deleted', subjectId: eventId, again: 'ok' }
   },
   stopWaitingMessage: async () => {
     const [{ id: eventId }, id] = [await anEvent(), newId()]

@@ -182,6 +182,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: 'organizers-only'.concat(' organizers-only'.repeat(5), ' no-such-message'),
     send: ({ event: { id } }) => ({ id, eventId: id }),
   },
+  'organize/message-actions.ts deleteDraft': {
+    cells: organizersOnly,
+    send: ({ event: { id } }) => ({ id, eventId: id }),
+  },
   'organize/message-actions.ts stopWaiting': {
     cells: 'organizers-only'.concat(' organizers-only'.repeat(5), ' no-such-message'),
     send: ({ event: { id } }) => ({ id, eventId: id }),

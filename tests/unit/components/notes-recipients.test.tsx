@@ -103,14 +103,11 @@ describe('shared or published notes', () => {
     [{ sent: 5, held: 2 }, 'Emailed to 5 people. 2 emails are waiting because of the daily limit.'],
     [
       { sent: 1, withOldLink: 6, dueNewLink: 5 },
-      'Emailed to 1 person. 6 people were emailed an earlier link, which no longer works. Email the new link to 5 people',
+      'Emailed to 1 person. 6 people were emailed an earlier link, which no longer works. Email the new link to 5 people now',
     ],
     [{ withOldLink: 1 }, '1 person was emailed an earlier link, which no longer works.'],
-    [{ others: 2 }, 'Email the notes to 2 people'],
-    [
-      { sent: 1, offer: { count: 2, ifPublished: 2 } },
-      'Emailed to 1 person. Email the 2 subscribers who don’t have them',
-    ],
+    [{ others: 2 }, 'Email the notes to 2 people now'],
+    [{ sent: 1, offer: { count: 2, ifPublished: 2 } }, 'Emailed to 1 person. Email 2 more subscribers in 10 minutes'],
   ])('with %o say “%s”', (emails, expected) => {
     expect(words(emailsWith(emails))).toBe(expected)
   })

@@ -21,6 +21,7 @@ const sameByApi: Readonly<Record<string, string | { none: string }>> = {
   'events/[id]/send-topics/actions.ts sendTopics': 'changeMessage send',
   'message-actions.ts write': 'changeMessage send',
   'message-actions.ts stop': 'changeMessage stop',
+  'message-actions.ts deleteDraft': 'changeMessage delete',
   'message-actions.ts stopWaiting': 'changeMessage stop-waiting',
   'message-actions.ts takeOff': 'changeMessage take-off',
   'events/[id]/messages/actions.ts remind': 'changeReminders',

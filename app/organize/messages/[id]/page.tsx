@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/_shared/guard'
 import { refusedPage } from '#app/organize/error-pages.tsx'
-import { stop, stopWaiting, write } from '#app/organize/message-actions'
+import { deleteDraft, stop, stopWaiting, write } from '#app/organize/message-actions'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { HeldAfterRestoreNotice } from '#components/events/messages/held-after-restore.tsx'
 import { MessageEditor } from '#components/events/messages/message-editor.tsx'
@@ -51,10 +51,10 @@ export default async function SubscriberMessagePage({
         id={id}
         message={found.value}
         who={actor.id}
-        later={await searchParams}
         membersOnly={isMembersOnly(await currentSite())}
         write={write}
         stop={stop}
+        deleteDraft={deleteDraft}
         stopWaiting={stopWaiting}
       />
     </OrganizePage>

@@ -1,4 +1,5 @@
 import { hasAttendance, peopleMet } from '#domains/events/attendance/store'
+import { unscheduleMessage } from '#domains/events/messages/store'
 import { listWaitingMessages } from '#domains/events/messages/store-waiting'
 import { listRoleRecipients } from '#domains/events/roles/store'
 import { mergeEditedQuestions, questionsOf } from '#domains/events/rules-rsvp-questions'
@@ -68,8 +69,7 @@ const scheduled = { sendAt: { not: null }, reached: null, finishedAt: null }
 
 /** Turns scheduled messages back into drafts, except those whose sending has started. */
 export async function unscheduleMessages(tx: Tx, messages: readonly { id: string }[]): Promise<void> {
-  const where = { id: { in: messages.map(({ id }) => id) }, ...scheduled }
-  await tx.guestMessage.updateMany({ where, data: { sendAt: null, revision: { increment: 1 } } })
+  for (const { id } of messages) await unscheduleMessage(tx, id)
 }
 
 export async function clearRsvpPageMessages(tx: Tx, eventId: string): Promise<void> {

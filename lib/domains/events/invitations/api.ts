@@ -53,7 +53,7 @@ export const sendAnnouncement = operation({
   path: '/api/organize/events/{eventId}/announcement',
   tag: 'organizing',
   summary:
-    'Announces a published event to subscribers by email, except those who have an RSVP. Sending it again changes nothing; `send-late` invites subscribers who haven’t got it. `note`, in Markdown, opens the email. It shows only topics from published notes, and those of the preview whose `topics` was last sent back. `save` only keeps `note`, `topics` and `inviteDays`, which sends it that many days before the start. `try` saves too, and sends it to you alone. `hold` stops it from going out by itself, until `resume`.',
+    'Announces a published event to subscribers by email, except those who have an RSVP. Sending it again changes nothing; `send-late` invites subscribers who haven’t got it. `note`, in Markdown, opens the email. It shows only topics from published notes, and those of the preview whose `topics` was last sent back. `save` only keeps `note`, `topics` and `inviteDays`, which sends it that many days before the start. `try` sends it to you alone, and saves nothing. `hold` stops it from going out by itself, until `resume`.',
   byToken: true,
   params: eventParams,
   body: announcementBody,

@@ -23,7 +23,22 @@ import * as store from './store.ts'
 export async function announceEvent(
   actor: Actor,
   id: string,
-  typed: AnnouncementAction = { action: 'send' },
+  input: AnnouncementAction = { action: 'send' },
+): Promise<Result<null>> {
+  const done = await announceEventOrRefuseRepeat(actor, id, input)
+  const isRepeatedSend =
+    !done.ok && done.failure.code === 'already-sent' && ['send', 'send-late'].includes(input.action)
+
+  return isRepeatedSend ? ok(null) : done
+}
+
+const alreadySent = () => fail('conflict', 'already-sent', t('The invitation has already gone out.'))
+
+/** For a page, which must not claim to have sent what went out before, perhaps with another note. */
+export async function announceEventOrRefuseRepeat(
+  actor: Actor,
+  id: string,
+  typed: AnnouncementAction,
 ): Promise<Result<null>> {
   if (!isOrganizer(actor)) return eventEditRefusal()
   const input = await withoutPersonalLinks(db(), typed)
@@ -36,7 +51,7 @@ export async function announceEvent(
     if (!seats) return noSuchEvent()
 
     const wasSent = (await store.lockAnnouncement(tx, id)) !== null
-    if (wasSent && input.action === 'send') return ok(null)
+    if (wasSent && input.action === 'send') return alreadySent()
 
     const possible = checkMayAnnounceEvent(seats.event, seats.now)
     if (!possible.ok) return possible
@@ -47,8 +62,9 @@ export async function announceEvent(
       case 'resume':
         return holdOrResumeInvitation(tx, request)
       case 'save':
-      case 'try':
         return saveInvitation(tx, request)
+      case 'try':
+        return sendTestInvitation(tx, request)
       case 'send':
       case 'send-late':
         return sendInvitation(tx, request)
@@ -63,14 +79,19 @@ async function holdOrResumeInvitation(
   tx: Tx,
   { organizer, event, wasSent, input }: InvitationRequest,
 ): Promise<Result<null>> {
-  if (wasSent) return fail('conflict', 'already-sent', t('The invitation has already gone out.'))
+  if (wasSent) return alreadySent()
 
   await store.saveAnnouncementSettings(tx, event.id, { inviteHeld: input.action === 'hold' })
   await recordAuditEntry(tx, organizer, { act: 'invitation-saved', subject: 'event', subjectId: event.id })
   return ok(null)
 }
 
-/** Saves the invitation for later. With `try`, the organizer also gets it as a test. */
+async function sendTestInvitation(tx: Tx, { organizer, event, input }: InvitationRequest): Promise<Result<null>> {
+  const payload = { eventId: event.id, unsaved: invitationContentOf(event, input) }
+  await enqueueMail(tx, { kind: 'event-announced', to: organizer.email, payload })
+  return ok(null)
+}
+
 async function saveInvitation(tx: Tx, { organizer, event, now, input }: InvitationRequest): Promise<Result<null>> {
   const { inviteDays = event.inviteDays } = input
   if (inviteDays && inviteDays !== event.inviteDays) {
@@ -79,16 +100,13 @@ async function saveInvitation(tx: Tx, { organizer, event, now, input }: Invitati
   }
 
   await store.saveAnnouncementSettings(tx, event.id, { ...invitationContentOf(event, input), inviteDays })
-  if (input.action === 'try')
-    await enqueueMail(tx, { kind: 'event-announced', to: organizer.email, payload: { eventId: event.id } })
-
   await recordAuditEntry(tx, organizer, { act: 'invitation-saved', subject: 'event', subjectId: event.id })
   return ok(null)
 }
 
 async function sendInvitation(tx: Tx, { organizer, event, wasSent, input }: InvitationRequest): Promise<Result<null>> {
   const hasRecipients = await startAnnouncement(tx, event.id)
-  if (!hasRecipients && wasSent) return ok(null)
+  if (!hasRecipients && wasSent) return alreadySent()
   if (!hasRecipients)
     return fail('conflict', 'no-recipients', t('There’s no one to email yet. You can come back later.'))
 

@@ -152,8 +152,9 @@ async function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<
 
 /** This template sends nothing if the subscriber has since unsubscribed or answered, RSVPs have closed, or the event is canceled. */
 export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-announced'> => ({
-  'event-announced': async ({ eventId, subscriptionId, isFirst = false }, to, queuedAt) => {
-    const event = await store.findEvent(eventId)
+  'event-announced': async ({ eventId, subscriptionId, isFirst = false, unsaved }, to, queuedAt) => {
+    const saved = await store.findEvent(eventId)
+    const event = saved && { ...saved, ...unsaved }
     const recipient = subscriptionId ? { id: subscriptionId, email: to } : null
     const isWanted = !recipient || (await shouldReceiveAnnouncement(eventId, recipient))
     const now = new Date()

@@ -90,7 +90,7 @@ export const changeMessage = operation({
   path: '/api/organize/events/{eventId}/messages/{messageId}',
   tag: 'organizing',
   summary:
-    'Saves a message to guests as a draft, tries it out on you alone, sends it, stops one that is scheduled, drops the emails of a sent one that wait for the daily limit (`stop-waiting`), or takes a sent one off the RSVP pages of guests. For a new message, make up a UUID as `messageId`: with the same one, nothing is sent twice. With `date` and `time`, in the time zone of the event, it is sent then. `pool` narrows `going` and `waitlist` to guests in person or online. With `unanswered`, the email also lists the approved topics. To change a draft, send the `revision` that you read.',
+    'Saves a message to guests as a draft, tries it out on you alone without saving it, sends it, stops one that is scheduled, deletes a draft, drops the emails of a sent one that wait for the daily limit (`stop-waiting`), or takes a sent one off the RSVP pages of guests. For a new message, make up a UUID as `messageId`: with the same one, nothing is sent twice. With `date` and `time`, in the time zone of the event, it is sent then, to those who are in its groups by then. A draft keeps both, but only `send` schedules it. `pool` narrows `going` and `waitlist` to guests in person or online. With `unanswered`, the email also lists the approved topics. To change a draft, send the `revision` that you read.',
   byToken: true,
   params: messageParams,
   body: messageActionBody,
@@ -106,6 +106,7 @@ export const changeMessage = operation({
       time: '09:00',
     },
     { action: 'stop' },
+    { action: 'delete' },
     { action: 'stop-waiting' },
     { action: 'take-off' },
   ],

@@ -46,8 +46,8 @@ function isRepeatedSendRequest(
 }
 
 /**
- * Like `saveOrSendMessage`, but sends only if the subject, text and audience match the last preview. Otherwise saves the
- * message and returns `needsPreview`, so that the organizer can check it first.
+ * Like `saveOrSendMessage`, but sends only if the subject, text and audience match the last preview, and the date is the
+ * one on the button. Otherwise saves the message and returns `needsPreview`, so that the organizer can check it first.
  */
 export async function saveOrSendPreviewedMessage(
   actor: Actor,
@@ -61,12 +61,13 @@ export async function saveOrSendPreviewedMessage(
     saved?.markdown === text.value.markdown &&
     saved.subject === input.subject &&
     saved.audience.join() === encodeAudience(input).join()
-  const needsPreview = input.intent === 'send' && !isPreviewed
+  const isOnButton = input.buttonDate === undefined || input.buttonDate === (input.date ?? '')
+  const needsPreview = input.intent === 'send' && !(isPreviewed && isOnButton)
   const done = await saveOrSendMessage(actor, needsPreview ? { ...input, intent: 'save' } : input)
   return done.ok ? ok({ needsPreview }) : done
 }
 
-/** Saves a message. Depending on `intent`, also sends it, or a test to the organizer. Sending twice sends once. */
+/** Saves a message, and with `send` also sends it, but only once. `try` only emails it to the organizer. */
 export async function saveOrSendMessage(actor: Actor, typed: MessageInput): Promise<Result<null>> {
   if (!isOrganizer(actor)) return eventEditRefusal()
   const input = await withoutPersonalLinks(db(), typed)
@@ -83,6 +84,13 @@ export async function saveOrSendMessage(actor: Actor, typed: MessageInput): Prom
     const { event } = seats
     const { timeZone } = event ?? site
 
+    const audience = encodeAudience(input)
+    if (intent === 'try') {
+      const payload = { messageId: id, test: true as const, unsaved: { eventId, subject, markdown, audience } }
+      await enqueueMail(tx, { kind: 'guest-message', to: actor.email, payload })
+      return ok(null)
+    }
+
     const saved = await store.lockMessage(tx, id)
     const now = await readDatabaseTime(tx)
     const earlyAnswer = saved && answerIfNotEditable(saved, { ...input, markdown }, timeZone, now)
@@ -91,12 +99,11 @@ export async function saveOrSendMessage(actor: Actor, typed: MessageInput): Prom
     const sendAt = intent === 'send' ? await planSending(tx, event, input, timeZone, now) : ok(null)
     if (!sendAt.ok) return sendAt
 
-    const message = { subject, markdown, tree, audience: encodeAudience(input), sendAt: sendAt.value }
+    const draft = { draftDate: input.date ?? null, draftTime: input.time ?? null }
+    const message = { subject, markdown, tree, audience, sendAt: sendAt.value, ...draft }
     await store.saveMessage(tx, { id, eventId }, message, now)
 
     if (sendAt.value) await store.enqueueMessageJob(tx, id, sendAt.value)
-    if (intent === 'try')
-      await enqueueMail(tx, { kind: 'guest-message', to: actor.email, payload: { messageId: id, test: true } })
 
     await recordMessageInAuditLog(tx, actor, intent === 'send' ? 'sent' : 'saved', eventId)
     return ok(null)
@@ -122,7 +129,7 @@ function answerIfNotEditable(
   return state === 'scheduled' ? alreadyScheduled() : alreadySending()
 }
 
-/** When to send a message. Fails if it can't be sent, such as without recipients. */
+/** When to send a message. Fails if it can't be sent. Only one for later may have no recipients yet. */
 async function planSending(
   tx: Tx,
   event: Event | null,
@@ -131,16 +138,19 @@ async function planSending(
   now: Date,
 ): Promise<Result<Date>> {
   const audience = encodeAudience(input)
-  const recipients = await store.countMessageRecipients(tx, input.eventId, audience)
+  const possible = checkMessageSendable(event, audience)
+  if (!possible.ok) return possible
 
-  const possible = checkMessageSendable(event, audience, recipients)
-  return possible.ok ? timeToSend(input, timeZone, now) : possible
+  if (!input.date && (await store.countMessageRecipients(tx, input.eventId, audience)) === 0)
+    return fail('conflict', 'no-recipients', t('There’s no one to email yet. Choose other people, or come back later.'))
+
+  return timeToSend(input, timeZone, now)
 }
 
 function recordMessageInAuditLog(
   tx: Tx,
   actor: Actor,
-  what: 'saved' | 'sent' | 'stopped',
+  what: 'saved' | 'sent' | 'stopped' | 'deleted',
   eventId: string | null,
 ): Promise<void> {
   return eventId
@@ -169,6 +179,23 @@ export async function cancelScheduledMessage(actor: Actor, id: string, eventId: 
     if (state !== 'scheduled') return alreadySending()
     await store.unscheduleMessage(tx, id)
     await recordMessageInAuditLog(tx, actor, 'stopped', eventId)
+    return ok(null)
+  })
+}
+
+/** Deletes a message that is a draft. Refuses if the message belongs to another event. Idempotent. */
+export async function deleteMessageDraft(actor: Actor, id: string, eventId: string | null): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return eventEditRefusal()
+
+  return transaction(async (tx) => {
+    const message = await store.lockMessage(tx, id)
+    if (!message) return ok(null)
+    if (message.eventId !== eventId) return messageNotFoundError()
+    if (message.sendAt || message.finishedAt)
+      return fail('conflict', 'message-sent', t('This message is no longer a draft, so we didn’t delete it.'))
+
+    await tx.guestMessage.delete({ where: { id } })
+    await recordMessageInAuditLog(tx, actor, 'deleted', eventId)
     return ok(null)
   })
 }
@@ -207,6 +234,7 @@ export async function runMessageAction(
   request: MessageAction,
 ): Promise<Result<null>> {
   if (request.action === 'stop') return cancelScheduledMessage(actor, id, eventId)
+  if (request.action === 'delete') return deleteMessageDraft(actor, id, eventId)
   if (request.action === 'stop-waiting') return stopWaitingMessage(actor, id, eventId)
   if (request.action === 'take-off') return takeMessageOffRsvpPage(actor, id, eventId)
 

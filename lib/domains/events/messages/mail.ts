@@ -30,6 +30,7 @@ import { getSite } from '#domains/site/queries'
 import { db } from '#lib/db/client'
 import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { env } from '#lib/env'
+import { renderMarkdown } from '#lib/markdown/render'
 import { t } from '#lib/translation/t'
 import { findMessage, isStillSubscribed, listRsvpPageMessages } from './store.ts'
 import { earlierMessagesTexts } from './view.ts'
@@ -172,9 +173,14 @@ export async function earlierMessagesBlocks(rsvp: RsvpForMail): Promise<MailBloc
   return [{ text, links: [{ label, url: `${manageRsvpUrl(rsvp)}#messages` }] }]
 }
 
+function renderUnsaved(unsaved: NonNullable<MessagePayload['unsaved']>) {
+  const text = renderMarkdown(unsaved.markdown)
+  return text.ok ? { ...unsaved, tree: text.value.tree, sendAt: null } : null
+}
+
 export const messageMails = (teaser: TopicTeaser): Pick<MailTemplates, 'guest-message'> => ({
   'guest-message': async (payload, to, queuedAt) => {
-    const message = await findMessage(payload.messageId)
+    const message = payload.unsaved ? renderUnsaved(payload.unsaved) : await findMessage(payload.messageId)
     const event = message?.eventId ? await findEvent(message.eventId) : null
     const recipient = message && (await readPersonalizedMailParts(payload, to, event))
     // Only a test is sent while the event is a draft, because a draft has no public page for the email to link to.

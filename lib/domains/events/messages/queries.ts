@@ -19,8 +19,6 @@ import { toPlainText } from '#lib/markdown/plain-text'
 import { type PagePosition, pageOf } from '#lib/paging'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { formatTimeInput } from '#lib/time/date-format'
-import { localDateOf } from '#lib/time/dates'
 import { t } from '#lib/translation/t'
 import { previewMessageMail } from './mail.ts'
 import {
@@ -80,8 +78,8 @@ export type MessageView = {
         recipients: number
       })
     | null
-  /** Date and time of a scheduled message, in the event’s zone. */
-  when: { date: string; time: string } | null
+  /** Date and time of a scheduled message or a draft, in the event’s zone. */
+  when: store.DateAndTime | null
   /** How many people are in each audience now. */
   counts: Record<Audience, number>
   /** The tags to choose from: all that are in use, plus the message's saved tag. */
@@ -115,7 +113,6 @@ export async function getMessage(
   const tag = message && audienceFilterOf(message.audience, 'tag')
   const tags = await store.countRecipientsByTag(eventId)
   const { timeZone } = event ?? (await getSite())
-  const sendAt = message?.sendAt
   return ok({
     event,
     previousEvent: event && (await store.findPreviousEvent(event.id)),
@@ -130,7 +127,7 @@ export async function getMessage(
       recipients: await store.countMessageRecipients(db(), eventId, message.audience),
       mail: await previewMessageMail(message, event, teaser),
     },
-    when: sendAt ? { date: localDateOf(sendAt, timeZone), time: formatTimeInput(sendAt, timeZone) } : null,
+    when: message && store.dateAndTimeOf(message, timeZone),
     counts,
     tags: tag && !tags.some((each) => each.tag === tag) ? [...tags, { tag, count: 0 }] : tags,
     onRsvpPage: Boolean(message?.onRsvpPage && event && isPublishedAndUpcoming(event, new Date())),

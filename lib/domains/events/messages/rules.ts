@@ -32,20 +32,14 @@ export function messageStateOf({ sendAt, reached, finishedAt }: SendProgress, no
   return reached !== null || sendAt <= now ? 'sending' : 'scheduled'
 }
 
-/** Checks that a message can be sent: its event isn't a draft, and it has an audience with at least one recipient. */
-export function checkMessageSendable(
-  event: { status: EventStatus } | null,
-  audience: readonly string[],
-  recipients: number,
-): Result<null> {
+/** Checks that a message can be sent: its event isn't a draft, and it has an audience. */
+export function checkMessageSendable(event: { status: EventStatus } | null, audience: readonly string[]): Result<null> {
   if (event && !isPublicEvent(event))
     return fail('conflict', 'not-published', t('Publish the event first, then email people.'))
   if (audience.length === 0) {
     const message = t('Choose who gets it.')
     return fail('invalid', 'no-audience', message, { fields: { [event ? 'going' : 'subscribers']: [message] } })
   }
-  if (recipients === 0)
-    return fail('conflict', 'no-recipients', t('There’s no one to email yet. Choose other people, or come back later.'))
   return ok(null)
 }
 

@@ -41,6 +41,8 @@ export const messageBody = z.object({
   last: checkbox,
   subscribers: checkbox,
   unanswered: checkbox,
+  /** The date that the form's button named, or blank if it said “now”. Without scripts, it doesn't follow the field. */
+  buttonDate: z.string().max(20).optional(),
   /** `try` sends a test to the organizer only. */
   intent: z.enum(['save', 'try', 'send']).catch('save'),
 })
@@ -66,6 +68,7 @@ export const messageActionBody = z.discriminatedUnion('action', [
     unanswered: group,
   }),
   z.object({ action: z.literal('stop') }),
+  z.object({ action: z.literal('delete') }),
   z.object({ action: z.literal('stop-waiting') }),
   z.object({ action: z.literal('take-off') }),
 ])

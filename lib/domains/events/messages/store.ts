@@ -5,11 +5,14 @@ import type { EventStatus } from '#domains/events/rules-status'
 import { onWaitlistSql } from '#domains/events/store-guest-state-sql'
 import { stoppedEmailsSql } from '#domains/events/store-stopped-series'
 import type { MailErrorColumns } from '#domains/mail/rules-delivery-failures'
+import { getSite } from '#domains/site/queries'
 import { db, type Tx } from '#lib/db/client'
 import { type GuestMessage, Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
 import { prepared } from '#lib/db/prepared-statements'
 import { enqueueJob } from '#lib/jobs/queue'
+import { formatTimeInput } from '#lib/time/date-format'
+import { localDateOf } from '#lib/time/dates'
 import { audienceFilterOf } from './rules.ts'
 
 /** A message's recipient, and why they get it. A guest of the previous event has only `email` set. */
@@ -134,7 +137,10 @@ export async function findMessage(id: string): Promise<GuestMessage | null> {
   return db().guestMessage.findUnique({ where: { id } })
 }
 
-export type MessageText = { subject: string; markdown: string; tree: Root; audience: string[]; sendAt: Date | null }
+export type MessageText = Pick<
+  GuestMessage,
+  'subject' | 'markdown' | 'audience' | 'sendAt' | 'draftDate' | 'draftTime'
+> & { tree: Root }
 
 /** Creates or updates a message, and increments its revision. The caller must hold the lock from `lockMessage`. */
 export async function saveMessage(
@@ -153,8 +159,27 @@ export function enqueueMessageJob(tx: Tx, id: string, sendAt: Date): Promise<voi
   return enqueueJob(tx, 'send-message', { messageId: id }, { key: `message:${id}`, runAt: sendAt })
 }
 
+export type DateAndTime = { date: string | undefined; time: string | undefined }
+
+/** Makes a message a draft again, which keeps its date. Leaves one alone whose sending has started. */
 export async function unscheduleMessage(tx: Tx, id: string): Promise<void> {
-  await tx.guestMessage.update({ where: { id }, data: { sendAt: null, revision: { increment: 1 } } })
+  const where = { id, sendAt: { not: null }, reached: null, finishedAt: null }
+  const message = await tx.guestMessage.findFirst({ where, include: { event: { select: { timeZone: true } } } })
+  if (!message) return
+
+  const { timeZone } = message.event ?? (await getSite())
+  const wasScheduled = Number(message.sendAt) !== Number(message.updatedAt)
+  const when = wasScheduled ? dateAndTimeOf(message, timeZone) : null
+  const draft = { draftDate: when?.date ?? null, draftTime: when?.time ?? null }
+
+  await tx.guestMessage.updateMany({ where, data: { ...draft, sendAt: null, revision: { increment: 1 } } })
+}
+
+/** When a message goes out, or else what its draft says. */
+export function dateAndTimeOf({ sendAt, draftDate, draftTime }: GuestMessage, timeZone: string): DateAndTime {
+  if (!sendAt) return { date: draftDate ?? undefined, time: draftTime ?? undefined }
+
+  return { date: localDateOf(sendAt, timeZone), time: formatTimeInput(sendAt, timeZone) }
 }
 
 /** Saves how far a message's sending has got. `reached` is the batch's last address, or null if no one is left. */

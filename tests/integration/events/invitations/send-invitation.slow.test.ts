@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest'
 import { cancelEvent } from '#domains/events/edit/commands'
-import { announceEvent } from '#domains/events/invitations/commands'
+import { announceEvent, announceEventOrRefuseRepeat } from '#domains/events/invitations/commands'
 import { getAnnouncement, getAnnouncementState } from '#domains/events/invitations/queries'
 import { getSocialMediaPosts } from '#domains/events/invitations/queries-social-post'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'
@@ -205,18 +205,19 @@ it('has the headers for one-click unsubscribe', async () => {
   }
 })
 
-it('sends the organizer a test with the note in Markdown, and invites no one', async () => {
+it('sends the organizer a test with the note in Markdown, and changes nothing', async () => {
   await subscribers('ana')
   const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
   const note = 'We have **cake**: [menu](https://example.org/menu) <b>'
-  valued(await announceEvent(olga, event.id, { action: 'try', note }))
+  valued(await announceEvent(olga, event.id, { action: 'try', note, inviteDays: 1, topics: 'abc' }))
+  expect(await db().event.findUnique({ where: { id: event.id } })).toEqual(event)
   expect(await queued()).toEqual([`event-announced ${olga.email}`])
   expect(await getAnnouncementState(olga, event)).toMatchObject({ state: 'open', recipients: 1 })
   await deliver()
   const [test] = await mailbox(olga.email)
   expect(test?.subject).toMatch(/^\[Test\] You’re invited/)
   expect(test?.html).not.toMatch(/\/invitation\/|\/unsubscribe\//)
-  valued(await announceEvent(olga, event.id))
+  valued(await announceEvent(olga, event.id, { action: 'send', note }))
   await work(event.id)
   await deliver()
   for (const mail of [test, ...(await mailbox('ana@example.org'))]) {
@@ -235,4 +236,14 @@ it('refuses a note that is too nested, and shows one from an earlier release as 
   })
   await db().event.updateMany({ data: { inviteNote: note } })
   expect(valued(await getAnnouncement(olga, event.id, readTopicTeaser)).mail.text).toContain(note)
+})
+
+it.each(['send', 'send-late'] as const)('tells a stale page that %s sent nothing', async (action) => {
+  await subscribers('ana')
+  const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
+  valued(await announceEventOrRefuseRepeat(olga, event.id, { action: 'send' }))
+  await work(event.id)
+
+  expect(codeOf(await announceEventOrRefuseRepeat(olga, event.id, { action }))).toBe('already-sent')
+  valued(await announceEvent(olga, event.id, { action }))
 })

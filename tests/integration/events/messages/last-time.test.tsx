@@ -16,9 +16,9 @@ it('names the event of “People who came last time”, and doesn’t offer them
   const formFor = async ({ id: eventId }: { id: string }) => {
     const id = newId()
     const message = valued(await getMessage(olga, { eventId, id, page: 1 }, readTopicTeaser))
-    const actions = { write: vi.fn(), stop: vi.fn(), stopWaiting: vi.fn() }
+    const actions = { write: vi.fn(), stop: vi.fn(), deleteDraft: vi.fn(), stopWaiting: vi.fn() }
     return renderToStaticMarkup(
-      <MessageEditor id={id} message={message} who={olga.id} later={{}} membersOnly={false} {...actions} />,
+      <MessageEditor id={id} message={message} who={olga.id} membersOnly={false} {...actions} />,
     )
   }
 

@@ -1,6 +1,12 @@
 import { afterEach, expect, it } from 'vitest'
 import { cancelEvent, unpublishEvent } from '#domains/events/edit/commands'
-import { cancelScheduledMessage, queueMessageMails, saveOrSendMessage } from '#domains/events/messages/commands'
+import {
+  cancelScheduledMessage,
+  deleteMessageDraft,
+  queueMessageMails,
+  saveOrSendMessage,
+  saveOrSendPreviewedMessage,
+} from '#domains/events/messages/commands'
 import { getMessage, getMessages } from '#domains/events/messages/queries'
 import { messageBody } from '#domains/events/messages/schema'
 import { cancelRsvpAsMember, rsvpAsMember } from '#domains/events/rsvp/commands'
@@ -149,7 +155,7 @@ it('keeps the tag of a draft, also once no one has it', async () => {
   expect([saved?.tag, tags]).toEqual(['speaker', [{ tag: 'speaker', count: 0 }]])
 })
 
-it('is kept as a draft, and goes to the organizer first', async () => {
+it('goes to the organizer as a test that saves nothing, and is kept as a draft', async () => {
   const [olga, ole] = [await aMember('Olga', 'organizer'), await aMember('Ole', 'organizer')]
   const event = await anEvent()
   const message = aMessage(event, { intent: 'try' })
@@ -157,6 +163,9 @@ it('is kept as a draft, and goes to the organizer first', async () => {
   await deliver()
   expect(await mailbox(olga.email)).toMatchObject([{ subject: 'Bring a mug' }])
   const view = () => getMessage(ole, { eventId: event.id, id: message.id, page: 1 }, readTopicTeaser).then(valued)
+  expect((await view()).saved).toBeNull()
+  valued(await saveOrSendMessage(olga, { ...message, intent: 'save' }))
+  valued(await saveOrSendMessage(olga, { ...message, revision: 1, markdown: 'Only trying this out' }))
   expect(await view()).toMatchObject({
     state: 'draft',
     saved: { markdown: message.markdown, revision: 1 },
@@ -185,7 +194,7 @@ it('can be scheduled in the event’s time zone, and stopped until then', async 
   expect(await codeFor({ date: '2020-01-01' })).toBe('invalid')
   expect(await codeFor({ time: undefined })).toBe('invalid')
   expect(await codeFor({ going: false })).toBe('no-audience')
-  expect(await codeFor({ going: false, waitlist: true })).toBe('no-recipients')
+  expect(await codeFor({ going: false, waitlist: true, date: undefined, time: undefined })).toBe('no-recipients')
   expect(await codeFor({ eventId: (await anEvent({ status: 'draft' })).id })).toBe('not-published')
   valued(await saveOrSendMessage(olga, message))
   const view = () => getMessage(olga, { eventId: event.id, id: message.id, page: 1 }, readTopicTeaser).then(valued)
@@ -195,11 +204,43 @@ it('can be scheduled in the event’s time zone, and stopped until then', async 
   expect(await codeFor({ intent: 'save', revision: 1 })).toBe('message-sent')
   valued(await cancelScheduledMessage(olga, message.id, event.id))
   valued(await cancelScheduledMessage(olga, message.id, event.id))
-  expect(await view()).toMatchObject({ state: 'draft' })
+  expect(await view()).toMatchObject({ state: 'draft', when: later })
   await db().guestMessage.update({ where: { id: message.id }, data: { sendAt: fromNow(-1_000) } })
   await queueMessageMails(message.id)
   expect(await recipients()).toEqual(['ana'])
   expect(codeOf(await cancelScheduledMessage(olga, message.id, event.id))).toBe('message-sent')
+})
+
+it('can be scheduled before anyone has a seat, keeps its date when stopped, and is deleted only as a draft', async () => {
+  const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
+  const later = { date: localDateOf(fromNow(3 * day), event.timeZone), time: '09:30' }
+  const message = aMessage(event, { going: true, intent: 'send', ...later })
+  valued(await saveOrSendMessage(olga, message))
+  expect(codeOf(await deleteMessageDraft(olga, message.id, event.id))).toBe('message-sent')
+
+  // As an earlier release stored it.
+  await db().guestMessage.updateMany({ data: { draftDate: null, draftTime: null } })
+  valued(await unpublishEvent(olga, event.id))
+  const view = valued(await getMessage(olga, { eventId: event.id, id: message.id, page: 1 }, readTopicTeaser))
+  expect(view).toMatchObject({ state: 'draft', when: later })
+
+  expect(codeOf(await deleteMessageDraft(olga, message.id, null))).toBe('no-such-message')
+  valued(await deleteMessageDraft(olga, message.id, event.id))
+  expect(await getMessages(olga, event.id)).toEqual([])
+})
+
+it('is only saved if its button named another time than its fields', async () => {
+  const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
+  valued(await rsvpAsMember(await aMember('Ana'), event.id))
+  const date = localDateOf(fromNow(3 * day), event.timeZone)
+  const message = aMessage(event, { going: true })
+  valued(await saveOrSendMessage(olga, message))
+  const press = async (revision: number, fields: object) =>
+    valued(await saveOrSendPreviewedMessage(olga, { ...message, intent: 'send', revision, ...fields })).needsPreview
+
+  expect(await press(1, { buttonDate: date })).toBe(true)
+  expect(await press(2, { buttonDate: '', date, time: '09:30' })).toBe(true)
+  expect(await press(3, { buttonDate: date, date, time: '09:30' })).toBe(false)
 })
 
 /** Schedules a message, and lets its time come. */
@@ -223,7 +264,7 @@ it('is a draft again once its event is canceled, and can still be sent after tha
   await queueMessageMails(id)
   expect(await recipients()).toEqual([])
   const view = valued(await getMessage(olga, { eventId: event.id, id, page: 1 }, readTopicTeaser))
-  expect(view).toMatchObject({ state: 'draft', when: null, saved: { subject: 'See you tomorrow' } })
+  expect(view).toMatchObject({ state: 'draft', saved: { sendAt: null, subject: 'See you tomorrow' } })
   const sorry = aMessage(event, { going: true, subject: 'Dinner instead?', intent: 'send' })
   valued(await saveOrSendMessage(olga, sorry))
   await queueMessageMails(sorry.id)

@@ -1,36 +1,36 @@
 'use server'
 
-import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
-import { runForm } from '#app/_shared/run-form'
-import { type FormState, type FormValues, initialFormState } from '#components/ui/form/form-state.ts'
-import { announceEvent } from '#domains/events/invitations/commands'
+import { runForm, stayOnPage } from '#app/_shared/run-form'
+import type { FormState, FormValues } from '#components/ui/form/form-state.ts'
+import { announceEvent, announceEventOrRefuseRepeat } from '#domains/events/invitations/commands'
 import { announcementBody, shownTopicsBody } from '#domains/events/invitations/schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text/schemas'
 
-/** Adding the topics is a save, so that a typed note isn't lost. */
-const announcementForm = z.preprocess(
-  (values: FormValues) => ({ ...values, action: values.intent === 'add-topics' ? 'save' : (values.intent ?? 'send') }),
-  announcementBody.extend({ id }),
-)
+const announcementForm = z.preprocess(announcementOf, announcementBody.extend({ id }))
+
+/** Only its own button schedules the invitation. Adding the topics is a save, so that a typed note isn't lost. */
+function announcementOf({ intent = 'send', inviteDays, ...values }: FormValues): unknown {
+  if (intent === 'schedule') return { ...values, inviteDays, action: 'save' }
+
+  return { ...values, action: intent === 'add-topics' ? 'save' : intent }
+}
 
 /** Emails the event's invitation to subscribers, saves it, puts it on hold, or sends a test. */
 export async function announce(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, announcementForm, {
-    command: (actor, input) => announceEvent(actor, input.id, input),
-    done: ({ id, action }) => {
+    command: (actor, input) => announceEventOrRefuseRepeat(actor, input.id, input),
+    done: ({ id, action }, _, values) => {
+      if (action === 'try') return { failure: null, values }
       if (action === 'send' || action === 'send-late') redirect(`${paths.organizeEvent(id)}?done=announced`)
-      if (action === 'hold' || action === 'resume') {
-        // A redirect would render the button anew, and it could no longer tell a second press.
-        refresh()
-        return initialFormState
-      }
+      // A redirect would render the button anew, and it could no longer tell a second press.
+      if (action === 'hold' || action === 'resume') return stayOnPage()
 
       const saved = form.get('intent') === 'add-topics' ? 'topics-accepted' : 'saved'
-      redirectWithConfirmation(paths.organizeAnnounce(id), action === 'try' ? 'message-tried' : saved)
+      redirectWithConfirmation(paths.organizeAnnounce(id), saved)
     },
   })
 }

@@ -17,9 +17,12 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncement, getTopicsToAccept } from '#domains/events/invitations/queries'
 import { getEventMailForecast } from '#domains/events/invitations/queries-forecast'
+import { maxInviteDays } from '#domains/events/recurrence/rules'
 import { getShouldAskForLimit } from '#domains/mail/daily-limit'
 import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { paths } from '#lib/paths'
+import { localDateOf } from '#lib/time/dates'
+import { dayMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 import { acceptTopics, announce } from './actions.ts'
 
@@ -62,6 +65,8 @@ export default async function AnnouncePage({
               who={actor.id}
               values={{ id, topics, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
               {...{ stage, recipients }}
+              days={sendingDaysOf(event)}
+              today={localDateOf(new Date(), event.timeZone)}
               adding={toAccept ? adding : 'nothing'}
               forecast={<SendingForecastNotice forecast={forecast} />}
               action={announce}
@@ -92,4 +97,9 @@ export default async function AnnouncePage({
       </div>
     </OrganizeEventLayout>
   )
+}
+
+/** The day for each number of days before the event, from 1. A browser has no rules of time zones to work that out. */
+function sendingDaysOf({ startsAt, timeZone }: { startsAt: Date; timeZone: string }): string[] {
+  return Array.from({ length: maxInviteDays }, (_, at) => localDateOf(new Date(+startsAt - (at + 1) * dayMs), timeZone))
 }

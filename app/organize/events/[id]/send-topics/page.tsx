@@ -46,7 +46,7 @@ export default async function SendTopicsPage({
               <SendingForecastNotice forecast={forecast} />
               <SubmitButton>
                 {t(
-                  'Send these topics to {count, plural, one {the one who hasn’t} other {the # who haven’t}} answered',
+                  'Send these topics now to {count, plural, one {the one who hasn’t} other {the # who haven’t}} answered',
                   { count: offer.value.recipients },
                 )}
               </SubmitButton>

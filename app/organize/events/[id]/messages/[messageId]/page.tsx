@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/_shared/guard'
 import { refusedPage } from '#app/organize/error-pages.tsx'
-import { stop, stopWaiting, takeOff, write } from '#app/organize/message-actions'
+import { deleteDraft, stop, stopWaiting, takeOff, write } from '#app/organize/message-actions'
 import { OrganizeEventLayout } from '#app/organize/organize-event-layout.tsx'
 import { MessageEditor } from '#components/events/messages/message-editor.tsx'
 import { OnRsvpPageNotice } from '#components/events/messages/on-rsvp-page-notice.tsx'
@@ -36,11 +36,11 @@ export default async function MessagePage({
         id={id}
         message={found.value}
         who={actor.id}
-        later={await searchParams}
         membersOnly={isMembersOnly(await currentSite())}
         withWaitlist={waitlist === '1'}
         write={write}
         stop={stop}
+        deleteDraft={deleteDraft}
         stopWaiting={stopWaiting}
       />
     </OrganizeEventLayout>

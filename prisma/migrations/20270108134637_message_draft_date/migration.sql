@@ -1,0 +1,3 @@
+-- AlterTable
+ALTER TABLE "GuestMessage" ADD COLUMN     "draftDate" TEXT,
+ADD COLUMN     "draftTime" TEXT;
