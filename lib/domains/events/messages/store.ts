@@ -5,7 +5,7 @@ import type { EventStatus } from '#domains/events/rules-status'
 import { onWaitlistSql } from '#domains/events/store-guest-state-sql'
 import { stoppedEmailsSql } from '#domains/events/store-stopped-series'
 import type { MailErrorColumns } from '#domains/mail/rules-delivery-failures'
-import { getSite } from '#domains/site/queries'
+import { defaultSite } from '#domains/site/view-default-site'
 import { db, type Tx } from '#lib/db/client'
 import { type GuestMessage, Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
@@ -167,7 +167,7 @@ export async function unscheduleMessage(tx: Tx, id: string): Promise<void> {
   const message = await tx.guestMessage.findFirst({ where, include: { event: { select: { timeZone: true } } } })
   if (!message) return
 
-  const { timeZone } = message.event ?? (await getSite())
+  const { timeZone } = message.event ?? (await tx.site.findFirst({ select: { timeZone: true } })) ?? defaultSite
   const wasScheduled = Number(message.sendAt) !== Number(message.updatedAt)
   const when = wasScheduled ? dateAndTimeOf(message, timeZone) : null
   const draft = { draftDate: when?.date ?? null, draftTime: when?.time ?? null }
