@@ -96,7 +96,7 @@ export async function handleEditorButton(
   return step.ok ? { failure: null, values, ...step.value } : { failure: step.failure, values }
 }
 
-/** Puts the editor's own lines in place of the saved ones at one overlap, and keeps what was typed since the merge. */
+/** Puts the editor's own lines in place of the saved ones at one overlap. What was typed elsewhere since the merge stays. */
 async function takeMyVersion(text: TextRef, values: FormValues): Promise<TextFormState> {
   const [name = '', index] = values.useMine?.split(' ') ?? []
   const all = parseOverlaps(values)
@@ -115,7 +115,7 @@ async function takeMyVersion(text: TextRef, values: FormValues): Promise<TextFor
     [name]: { ...merged, overlaps: merged.overlaps.toSpliced(Number(index), 1) },
   })
   refresh()
-  return { failure: null, values: { ...values, [name]: used, overlaps }, isMineUsed: true }
+  return { failure: null, values: { ...values, [name]: used, overlaps }, usedMineIn: name }
 }
 
 /**

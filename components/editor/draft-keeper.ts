@@ -23,7 +23,7 @@ export class DraftKeeper {
   readonly #form: HTMLFormElement
   readonly #place: DraftPlace
   readonly #formId: string
-  readonly #text: string
+  readonly #markdownKey: string
   readonly #stop = new AbortController()
   /** The value of each control as the server has it, saved or autosaved. */
   readonly #onServer: FormValues
@@ -40,7 +40,7 @@ export class DraftKeeper {
     this.#place = place
     this.#formId = opening.formId ?? ''
     this.#base = baseOf(opening)
-    this.#text = this.#controls().find(([, { name }]) => name === 'markdown')?.[0] ?? ''
+    this.#markdownKey = this.#controls().find(([, { name }]) => name === 'markdown')?.[0] ?? ''
     this.#onServer = this.#read(serverRenderedValueOf)
     this.#values = this.#onServer
   }
@@ -72,7 +72,7 @@ export class DraftKeeper {
       return false
     }
 
-    // React's own reset is skipped if an autosave failed meanwhile, and the old text must never get the new revision.
+    // Doesn't wait for React's own reset, since the old text must never get the new revision.
     this.#fill(this.#read(serverRenderedValueOf))
     this.#base = { ...baseOf(values), sentIds: this.#base.sentIds ?? '' }
     this.#status = 'editing'
@@ -94,14 +94,14 @@ export class DraftKeeper {
   }
 
   #restore({ formId, markdown, controls, base }: DeviceDraft, resumed: TextHistory['resumed']): void {
-    const values = { ...controls, ...(markdown !== undefined && { [this.#text]: markdown }) }
+    const values = { ...controls, ...(markdown !== undefined && { [this.#markdownKey]: markdown }) }
     const shown = this.#read()
     // What was typed before the scripts arrived stays, and the draft waits for the next visit.
     const isTypedIn = ([key, value]: [string, string]) => shown[key] !== this.#onServer[key] && shown[key] !== value
     if (Object.entries(values).some(isTypedIn)) return
 
     const isOwnAutosave = resumed !== null && (resumed.formId === formId || resumed.id === base.resumedId)
-    const { [this.#text]: newText, ...changed } = changesOf(values, this.#onServer)
+    const { [this.#markdownKey]: newText, ...changed } = changesOf(values, this.#onServer)
     const names = this.#controls().flatMap(([key, { name }]) => (key in changed ? name : []))
     const openedBefore = Object.entries(parseInitialFormValues(base) ?? {}).filter(([name]) => names.includes(name))
 
@@ -129,7 +129,7 @@ export class DraftKeeper {
   }
 
   #noteAutosave(markdown: string): void {
-    this.#onServer[this.#text] = markdown
+    this.#onServer[this.#markdownKey] = markdown
     this.#store()
   }
 
@@ -139,7 +139,7 @@ export class DraftKeeper {
     this.#status = 'sent'
     this.#values = this.#read()
     // A save deletes the autosave, so if its answer is lost, the draft needs the text.
-    if (this.#draft()) delete this.#onServer[this.#text]
+    if (this.#draft()) delete this.#onServer[this.#markdownKey]
     this.#store()
   }
 
@@ -150,7 +150,7 @@ export class DraftKeeper {
   }
 
   #draft(): DeviceDraft | null {
-    const { [this.#text]: markdown, ...controls } = changesOf(this.#values, this.#onServer)
+    const { [this.#markdownKey]: markdown, ...controls } = changesOf(this.#values, this.#onServer)
     if (markdown === undefined && Object.keys(controls).length === 0) return null
 
     return { ...this.#emptyDraft(), controls, ...(markdown !== undefined && { markdown }) }
@@ -168,7 +168,7 @@ export class DraftKeeper {
     storeDeviceDraft(this.#place, this.#formId, draft)
     draftsOfEarlierPages.set(this.#formId, {
       ...(draft ?? this.#emptyDraft()),
-      markdown: this.#values[this.#text] ?? '',
+      markdown: this.#values[this.#markdownKey] ?? '',
     })
   }
 

@@ -2,6 +2,7 @@
 
 import type { Root } from 'hast'
 import { createContext, type ReactNode, use } from 'react'
+import { ownFailureField } from '#components/ui/form/survive-lost-answer.ts'
 import type { TextRef } from '#domains/notes/editing/rules'
 import { fail, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -41,7 +42,8 @@ export function useEditorAction<Name extends keyof EditorActions>(
   const action: Action<unknown> | undefined = use(Context)?.[name]
   const send = async (fields: Record<string, string | File>) => {
     const form = new FormData()
-    for (const [key, value] of Object.entries({ ...fields, textKind, textId })) form.set(key, value)
+    for (const [key, value] of Object.entries({ ...fields, textKind, textId, [ownFailureField]: '' }))
+      form.set(key, value)
     return (await action?.(form).catch(() => null)) ?? unreachableFailure()
   }
   return send as (fields: Record<string, string | File>) => ReturnType<EditorActions[Name]>

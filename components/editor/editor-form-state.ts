@@ -9,7 +9,8 @@ export type TextFormState = FormState & {
   /** The earlier version that the user chose to compare, and the changes that restoring it would make. */
   compared?: { version: VersionItem; changes: DiffBlock[] }
   isRestored?: boolean
-  isMineUsed?: boolean
+  /** The field in which Use my version has replaced lines. */
+  usedMineIn?: string
   /** The changes that someone else saved in the meantime. They are already merged into `values`. */
   theirChanges?: DiffBlock[]
 }

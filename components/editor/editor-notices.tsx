@@ -30,12 +30,12 @@ export function EditorNotices({ draft, scope, state, typed, history, saveIntent 
   const [outdated, setOutdated] = useState<FormValues>()
   const { failure, values } = state
   const shown: TextFormState = values === outdated ? { failure, values: {} } : state
-  const { compared, theirChanges, isRestored, isMineUsed } = shown
+  const { compared, theirChanges, isRestored, usedMineIn } = shown
   const overlaps = parseOverlaps(shown.values)
   const answer = useRef<HTMLDivElement>(null)
   // Focus the notice with the server's response, because the button that was pressed may be far down the page.
   useEffect(() => {
-    if (state.failure || state.compared || state.isRestored || state.isMineUsed) answer.current?.focus()
+    if (state.failure || state.compared || state.isRestored || state.usedMineIn) answer.current?.focus()
   }, [state])
   return (
     <>
@@ -44,9 +44,11 @@ export function EditorNotices({ draft, scope, state, typed, history, saveIntent 
       <EditorDraft place={draft} answer={values} onOutdated={setOutdated} {...{ typed, history }} />
       <div ref={answer} tabIndex={-1} className="grid scroll-mt-4 gap-5 rounded-field outline-none empty:hidden">
         <FormErrors failure={failure} scope={scope} />
-        {isMineUsed ? (
+        {usedMineIn ? (
           <Notice tone="success" title={t('Your version is in the editor.')}>
-            {t('Save to keep it. The text it replaced is under Versions.')}
+            {usedMineIn === 'markdown'
+              ? t('Save to keep it. The text it replaced is under Versions.')
+              : t('Save to keep it.')}
           </Notice>
         ) : null}
         {Object.keys(overlaps).length > 0 ? (

@@ -11,7 +11,7 @@ type Question = { count: number; answer(deletes: boolean): void }
 let showQuestion: ((question: Question) => void) | null = null
 
 /** Whether the person agrees that their unsaved texts are deleted. Asks only if there are any. */
-export function mayDeleteDeviceTexts(): Promise<boolean> {
+export function askToDeleteDeviceTexts(): Promise<boolean> {
   const count = countDeviceTexts()
   return new Promise((answer) => (count > 0 && showQuestion ? showQuestion({ count, answer }) : answer(count === 0)))
 }

@@ -2,7 +2,7 @@
 
 import type { ComponentProps, FormEvent, ReactNode } from 'react'
 import { countDeviceTexts, deleteAllDeviceTexts } from './device-texts.ts'
-import { mayDeleteDeviceTexts } from './device-texts-keeper.tsx'
+import { askToDeleteDeviceTexts } from './device-texts-keeper.tsx'
 import { deleteAllDrafts } from './form-draft-storage.ts'
 
 /**
@@ -25,7 +25,7 @@ function handleSubmit(event: FormEvent<HTMLFormElement>): void {
 }
 
 async function submitOnceAgreed(form: HTMLFormElement): Promise<void> {
-  if (!(await mayDeleteDeviceTexts())) return
+  if (!(await askToDeleteDeviceTexts())) return
 
   deleteAllDeviceTexts()
   form.requestSubmit()

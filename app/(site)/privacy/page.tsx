@@ -116,7 +116,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         <Prose>
           <p>
             {t(
-              'What you type on a board or in an editor stays in your browser until it’s saved or discarded, so that a closed tab loses nothing. It stays for a week at most, or a day if you aren’t signed in. “Sign out” and “I’m someone else” delete it, after asking.',
+              'What you type on a board, in notes or in a library page stays in your browser until it’s saved or discarded, so that a closed tab loses nothing. It expires after a week, or a day if you aren’t signed in, and your next visit then deletes it. “Sign out” and “I’m someone else” delete it at once, after asking.',
             )}
           </p>
         </Prose>

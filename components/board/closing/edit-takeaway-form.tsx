@@ -7,6 +7,7 @@ import { submitOnEnter } from '#components/board/parts/growing-field.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { tooLongText } from '#components/board/parts/too-long.ts'
+import { sentenceOf } from '#components/board/texts/text-commands.ts'
 import { useTextField } from '#components/board/texts/use-text-field.ts'
 import { NoteVisibilityHint } from '#components/board/topics/note-visibility-hint.tsx'
 import { TEXT_LIMITS } from '#domains/board/model/text-limits'
@@ -20,12 +21,12 @@ export function EditTakeawayForm({ close }: { close: () => void }): ReactNode {
   const hintId = useId()
 
   const read = (): string => field.current?.value.replace(/\s+/g, ' ') ?? ''
-  const home = useTextField({
+  const textField = useTextField({
     field: takeawayEditField,
     prefilled: { type: 'set-takeaway', text: saved },
     read: () => ({ type: 'set-takeaway', text: read() }),
     show(command) {
-      if (field.current) field.current.value = command && 'text' in command ? command.text : saved
+      if (field.current) field.current.value = sentenceOf(command) ?? saved
     },
   })
 
@@ -35,11 +36,11 @@ export function EditTakeawayForm({ close }: { close: () => void }): ReactNode {
 
     if (!read().trim()) field.current?.focus()
     else if (tooLong) store.refuse(takeawayEditField, { code: 'invalid', message: tooLong })
-    else home.send({ onSent: close })
+    else textField.send({ onSent: close })
   }
 
   return (
-    <form className="takeaway-form needs-script" onInput={home.write} onSubmit={send}>
+    <form className="takeaway-form needs-script" onInput={textField.write} onSubmit={send}>
       <div className="takeaway-field">
         <textarea
           ref={field}

@@ -25,7 +25,7 @@ const dialogsWithField: readonly DialogRequest['kind'][] = [
   'settings',
 ]
 
-/** Dialogs that store no draft, so closing them drops what was typed. */
+/** In these, a slip onto the backdrop would move a half-typed edit to Not saved. */
 const editDialogs: readonly DialogRequest['kind'][] = ['edit', 'edit-note', 'edit-takeaway']
 
 type Props = { dialog: DialogRequest; onClose: () => void; liveRegionRef: Ref<HTMLDivElement> }

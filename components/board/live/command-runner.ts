@@ -47,8 +47,11 @@ export function createCommandRunner(options: Options) {
 
   function runOrAskToJoin(draft: CommandDraft, place: string): Promise<Outcome> {
     const command = commandOf(draft)
-    // Only a typed text brings its id.
-    if ('id' in draft && !texts.isUnsent(command.id)) return Promise.resolve(movedOn)
+    const isTypedText = isTextCommand(command) && 'id' in draft
+    if (isTypedText && !texts.isUnsent(command.id)) {
+      texts.refresh()
+      return Promise.resolve(movedOn)
+    }
 
     const verdict = predictResult(command)
     store.clearRefusal(place)

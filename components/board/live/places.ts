@@ -5,6 +5,7 @@ export const boardPlace = 'board'
 
 export const newTopicField = 'topic'
 export const topicEditField = (topicId: string): string => `edit topic ${topicId}`
+export const titleEditField = (topicId: string): string => `edit title ${topicId}`
 
 /** The field beside the current topic, which stays while topics change. */
 export const mainNoteField = 'note'

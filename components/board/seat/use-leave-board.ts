@@ -2,7 +2,7 @@ import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { rememberCallLink, someoneElseSuffix } from '#components/events/remembered-call-link.ts'
 import { deleteAllDeviceTexts } from '#components/ui/device-texts.ts'
-import { mayDeleteDeviceTexts } from '#components/ui/device-texts-keeper.tsx'
+import { askToDeleteDeviceTexts } from '#components/ui/device-texts-keeper.tsx'
 import { deleteAllDrafts } from '#components/ui/form-draft-storage.ts'
 
 /**
@@ -12,7 +12,7 @@ import { deleteAllDrafts } from '#components/ui/form-draft-storage.ts'
 export function useLeaveBoard(place: string, { keepsCall }: { keepsCall: boolean }): () => Promise<void> {
   const { boardId, store } = useBoardLive()
   return async () => {
-    if (!(await mayDeleteDeviceTexts())) return
+    if (!(await askToDeleteDeviceTexts())) return
 
     const outcome = await leaveBoard(boardId)
     if (!outcome.ok) return store.refuse(place, outcome.refusal)

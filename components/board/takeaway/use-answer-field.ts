@@ -3,7 +3,7 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { answerField } from '#components/board/live/places.ts'
 import { focusAtEnd } from '#components/board/parts/focus-fields.ts'
 import { tooLongText } from '#components/board/parts/too-long.ts'
-import type { TextDraft } from '#components/board/texts/text-commands.ts'
+import { sentenceOf, type TextDraft } from '#components/board/texts/text-commands.ts'
 import { textOfField } from '#components/board/texts/text-homes.ts'
 import { useTextField } from '#components/board/texts/use-text-field.ts'
 import type { Id } from '#domains/board/model/state'
@@ -15,10 +15,7 @@ import { wholeHour } from './topics-to-ask-about.ts'
 type Field = RefObject<HTMLTextAreaElement | null>
 
 export function useTypedAnswer(questionId: Id): string {
-  return useBoard((state) => {
-    const command = textOfField(state, answerField(questionId))?.command
-    return command && 'text' in command ? command.text : ''
-  })
+  return useBoard((state) => sentenceOf(textOfField(state, answerField(questionId))?.command) ?? '')
 }
 
 /** Connects a form and its `GrowingField` to the viewer's answer to a question. */
@@ -29,11 +26,11 @@ export function useAnswerField(questionId: Id) {
   const hintId = useId()
 
   const place = answerField(questionId)
-  const home = useTextField({
+  const textField = useTextField({
     field: place,
     read: () => commandOfAnswer(questionId, field.current?.value ?? ''),
     show(command) {
-      if (field.current) field.current.value = command && 'text' in command ? command.text : ''
+      if (field.current) field.current.value = sentenceOf(command) ?? ''
     },
   })
   useHandOverFocus(field, questionId)
@@ -44,14 +41,14 @@ export function useAnswerField(questionId: Id) {
   const error = tooLong ?? refusal
 
   function onInput(): void {
-    home.write()
+    textField.write()
     setFocusedId(questionId)
   }
 
   /** `onSent` is called once the answer has left the field. */
   function send(onSent: () => void): void {
     if (tooLong) store.announce(tooLong)
-    else home.send({ onSent, onSaved: () => store.announce(t('Note saved.')) })
+    else textField.send({ onSent, onSaved: () => store.announce(t('Note saved.')) })
   }
 
   // While another window is in front, the field is still this page's active element.

@@ -52,6 +52,9 @@ function NotSavedText({ text, guard }: { text: TypedText; guard: PressGuard }): 
 
   // After the paint, since the page first scrolls to keep a focused note field in its place.
   useEffect(() => {
+    // It may be getting typed in another window.
+    if (!document.hasFocus()) return
+
     void waitForPaint(new AbortController().signal).then(() => item.current?.scrollIntoView({ block: 'nearest' }))
   }, [])
 

@@ -29,6 +29,11 @@ export function wordsOf(draft: TextDraft): string {
   return ('text' in draft ? draft.text : `${draft.title ?? ''}\n\n${draft.details ?? ''}`).trim()
 }
 
+/** A note's or takeaway's text as it was typed. */
+export function sentenceOf(draft: TextDraft | null | undefined): string | undefined {
+  return draft && 'text' in draft ? draft.text : undefined
+}
+
 /** Gives a draft its id. Notes and takeaways also name the last Start over, so that the next one leaves them behind. */
 export function newTextCommand(draft: TextDraft, view: BoardView): TextCommand {
   if (draft.type === 'propose' || draft.type === 'edit-topic' || draft.type === 'edit-line')

@@ -22,6 +22,8 @@ const waitsForSignIn = ({ refusal }: TypedText): boolean =>
 export function createTextKeeper(store: BoardStore, boardId: Id | null, onChange: (own: TypedText[]) => void) {
   const storage = createTextStorage(boardId)
   let author = visitor
+  /** A member whose session ended on this page. What is typed then is most likely theirs, and no one else may get it. */
+  let absentMember: Author | null = null
   /** Whose texts this page shows. After a session has ended, these stay until someone else comes. */
   let shownAuthorIds = [visitor.id]
   let lastAt = 0
@@ -44,13 +46,14 @@ export function createTextKeeper(store: BoardStore, boardId: Id | null, onChange
     })
   }
 
-  function refuse(text: TypedText, refusal: Refusal): void {
-    const isFieldTaken = unsentOfField(text.field).length > 0
-    storage.put({ ...text, isSent: false, refusal, field: isFieldTaken ? null : text.field })
+  /** They get no field back: one whose answer was lost is saved already, and an edit would save it twice. */
+  function holdSentTexts(): void {
+    for (const text of list().filter(({ isSent }) => isSent))
+      storage.put({ ...text, isSent: false, field: null, refusal: signedOutRefusal() })
   }
 
   /** What someone typed as a visitor or a guest stays theirs, and what their ended session held up goes on its way. */
-  function welcome(ids: Id[], before: Author): void {
+  function adoptTexts(ids: Id[], before: Author): void {
     const hasSignedIn = author.isSignedIn && !before.isSignedIn
     shownAuthorIds = [...new Set([visitor.id, ...ids, ...(hasSignedIn ? [before.id] : [])])]
 
@@ -68,8 +71,10 @@ export function createTextKeeper(store: BoardStore, boardId: Id | null, onChange
 
     const before = author
     author = ids[0] ? { id: ids[0], isSignedIn: viewer.member !== null } : visitor
-    if (author === visitor) for (const text of list().filter(({ isSent }) => isSent)) refuse(text, signedOutRefusal())
-    else welcome(ids, before)
+    absentMember = author === visitor && before.isSignedIn ? before : null
+
+    if (author === visitor) holdSentTexts()
+    else adoptTexts(ids, before)
     publish()
   }
 
@@ -80,7 +85,7 @@ export function createTextKeeper(store: BoardStore, boardId: Id | null, onChange
       followViewer()
       const replaced = unsentOfField(field)
       const command = draft && newTextCommand(draft, store.get().view)
-      if (command) storage.put({ command, author, field, isSent: false, at: now() })
+      if (command) storage.put({ command, author: absentMember ?? author, field, isSent: false, at: now() })
 
       for (const text of replaced)
         if (text.command.id === shownId) storage.remove(text)
@@ -90,10 +95,9 @@ export function createTextKeeper(store: BoardStore, boardId: Id | null, onChange
       return command?.id ?? null
     },
     /** False if a press before this one, or another tab, has sent or changed it. */
-    isUnsent(id: Id): boolean {
-      publish()
-      return find(id)?.isSent === false
-    },
+    isUnsent: (id: Id): boolean => find(id)?.isSent === false,
+    /** Shows what other tabs have changed. */
+    refresh: publish,
     markSent(command: TextCommand): void {
       const typed = find(command.id)
       if (typed && typed.author.id !== author.id) storage.remove(typed)
@@ -103,7 +107,8 @@ export function createTextKeeper(store: BoardStore, boardId: Id | null, onChange
     },
     markRefused(id: Id, refusal: Refusal): void {
       const text = find(id)
-      if (text?.isSent) refuse(text, refusal)
+      const isFieldTaken = unsentOfField(text?.field ?? null).length > 0
+      if (text?.isSent) storage.put({ ...text, isSent: false, refusal, ...(isFieldTaken && { field: null }) })
       publish()
     },
     /** For a text that is saved, or discarded. */

@@ -47,7 +47,7 @@ export function useTextField({ field, prefilled, read, show }: Form) {
     shownId.current = stored?.id ?? null
     show(stored)
   }
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the id says when to look
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it reads the store itself, whenever the stored text changes
   useLayoutEffect(showStoredText, [storedId])
 
   /** Makes what the form was filled with a typed text. */

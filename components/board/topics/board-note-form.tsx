@@ -52,7 +52,7 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
   const read = (): NoteDraft & { topicId: Id } => readBoardNoteForm(input.current?.form ?? undefined, targetId)
 
   const place = fieldOf(topicId, line, isMain)
-  const field = useTextField({
+  const textField = useTextField({
     field: place,
     prefilled: line && commandOfNote(line, line),
     read: () => commandOfNote(read(), line),
@@ -68,7 +68,7 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
 
   function handleInput(): void {
     setDraft(read())
-    field.write()
+    textField.write()
   }
 
   function handleSaved(savedTopicId: Id): void {
@@ -85,7 +85,7 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
 
     const problem = problemOf(typed)
     if (problem) store.refuse(place, { code: 'invalid', message: problem })
-    else field.send({ onSent: onDone, onSaved: () => handleSaved(typed.topicId) })
+    else textField.send({ onSent: onDone, onSaved: () => handleSaved(typed.topicId) })
   }
 
   const isInUse = line !== undefined || draft.text !== ''

@@ -46,7 +46,7 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
     const { title = idea, details = '' } = store.get().index.topics.get(topicId ?? '') ?? {}
     return { ...emptyTopicDraft, title, details }
   })
-  const { draft, isBegun, place, field, inputs, read, fill } = useTopicDraft(first, { topicId, onlyTitle })
+  const { draft, isBegun, place, textField, inputs, read, fill } = useTopicDraft(first, { topicId, onlyTitle })
   const [offersPopular, offerPopular] = useState(false)
 
   const busy = useIsCommandPending(place)
@@ -73,8 +73,8 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
 
     offerPopular(false)
     // An idea that came with the page is proposed as it is.
-    if (!topicId) field.keepPrefilled()
-    field.send(topicId ? { onSent: close } : { onSaved: closeUnlessWriting })
+    if (!topicId) textField.keepPrefilled()
+    textField.send(topicId ? { onSent: close } : { onSaved: closeUnlessWriting })
   }
 
   function closeUnlessWriting(): void {
@@ -83,12 +83,12 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
 
   function proposePopular(title: string): void {
     fill({ ...read(), title })
-    field.write()
+    textField.write()
     send()
   }
 
   function discard(): void {
-    field.discard()
+    textField.discard()
     offerPopular(false)
     close?.()
   }
@@ -99,7 +99,7 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
   }
 
   function handleInput(): void {
-    field.write()
+    textField.write()
     if (!topicId) joinOnTyping()
   }
 

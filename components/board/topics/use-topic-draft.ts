@@ -1,7 +1,7 @@
 'use client'
 
 import { useRef, useState } from 'react'
-import { newTopicField, topicEditField } from '#components/board/live/places.ts'
+import { newTopicField, titleEditField, topicEditField } from '#components/board/live/places.ts'
 import type { TextDraft } from '#components/board/texts/text-commands.ts'
 import { useTextField } from '#components/board/texts/use-text-field.ts'
 import type { Id } from '#domains/board/model/state'
@@ -35,8 +35,8 @@ export function useTopicDraft(first: TopicDraft, purpose: Purpose) {
     setEdited(false)
   }
 
-  const place = purpose.topicId ? topicEditField(purpose.topicId) : newTopicField
-  const field = useTextField({
+  const place = fieldOf(purpose)
+  const textField = useTextField({
     field: place,
     prefilled: commandOfTopic(first, purpose),
     read: () => commandOfTopic(read(), purpose),
@@ -46,11 +46,24 @@ export function useTopicDraft(first: TopicDraft, purpose: Purpose) {
   function write(): void {
     setDraft(read())
     setEdited(true)
-    field.write()
+    textField.write()
   }
 
   const isBegun = wasEdited || draft.title !== '' || draft.details !== ''
-  return { draft, isBegun, place, field: { ...field, write }, inputs: { title, details, anonymous }, read, fill }
+  return {
+    draft,
+    isBegun,
+    place,
+    textField: { ...textField, write },
+    inputs: { title, details, anonymous },
+    read,
+    fill,
+  }
+}
+
+function fieldOf({ topicId, onlyTitle }: Purpose): string {
+  if (!topicId) return newTopicField
+  return onlyTitle ? titleEditField(topicId) : topicEditField(topicId)
 }
 
 function commandOfTopic({ title, details, anonymous }: TopicDraft, { topicId, onlyTitle }: Purpose): TextDraft {

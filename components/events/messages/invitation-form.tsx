@@ -7,6 +7,7 @@ import { type FormAction, type FormValues, formValues } from '#components/ui/for
 import { useForm } from '#components/ui/form/use-form.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
+import { useHydrated } from '#components/ui/use-hydrated.ts'
 import { t } from '#lib/translation/t'
 import type { InvitationStage } from './invitation-stage.ts'
 import { scheduleLabel } from './message-labels.ts'
@@ -50,9 +51,10 @@ export function InvitationForm({
     scope,
     defaults: (result) => (result.values.id ? result.values : values),
   })
-  // Unset until someone types, so that without scripts the button never names a day that the field no longer has.
   const [typedDays, setTypedDays] = useState<string>()
-  const day = stage === 'held' ? undefined : days[Number(typedDays) - 1]
+  // Without scripts, the button could name a day that the field no longer has.
+  const namesDay = useHydrated() && stage !== 'held'
+  const day = namesDay ? days[Number(typedDays ?? typed.inviteDays) - 1] : undefined
   // Not translated: a storage key.
   const draftName = `invitation ${values.id}`
   const sendingIsMain = adding !== 'main' && stage !== 'scheduled'
@@ -71,6 +73,7 @@ export function InvitationForm({
         <UnsavedDraft who={who} name={draftName} answer={state} />
         <ErrorSummary failure={failure} scope={scope} />
         <input type="hidden" name="id" value={values.id} />
+        <input type="hidden" name="savedDays" value={values.inviteDays} />
         <input type="hidden" name="topics" value={values.topics} />
         <TextArea {...field('note')} label={t('Personal note')} rows={2} optional />
         <div className="flex flex-wrap gap-2">

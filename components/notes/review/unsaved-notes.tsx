@@ -20,7 +20,7 @@ type Props = { who: string; eventId: string; mayEdit: boolean; saved: FormValues
 export function UnsavedNotes({ who, eventId, mayEdit, saved, autosaved }: Props): ReactNode {
   const name = notesDraftName(eventId)
   const [draft, setDraft] = useState<DeviceDraft>()
-  useEffect(() => setDraft(readUnsavedDraft({ who, name }, saved)), [who, name, saved])
+  useEffect(() => setDraft(dropSavedDraftsAndRead({ who, name }, saved)), [who, name, saved])
 
   if (mayEdit)
     return draft ? (
@@ -34,7 +34,7 @@ export function UnsavedNotes({ who, eventId, mayEdit, saved, autosaved }: Props)
 
   const discard = ({ formId }: DeviceDraft): void => {
     storeDeviceDraft({ who, name }, formId, null)
-    setDraft(readUnsavedDraft({ who, name }, saved))
+    setDraft(dropSavedDraftsAndRead({ who, name }, saved))
   }
 
   return (
@@ -59,8 +59,8 @@ export function UnsavedNotes({ who, eventId, mayEdit, saved, autosaved }: Props)
   )
 }
 
-/** Deletes on the way each draft that the notes have by now, as after a save whose answer was lost. */
-function readUnsavedDraft(place: DraftPlace, saved: FormValues): DeviceDraft | undefined {
+/** The latest unsaved draft. The notes may have a draft's changes by now, as after a save whose answer was lost. */
+function dropSavedDraftsAndRead(place: DraftPlace, saved: FormValues): DeviceDraft | undefined {
   const draft = readLatestDeviceDraft(place)
   if (!draft) return undefined
 
@@ -70,7 +70,7 @@ function readUnsavedDraft(place: DraftPlace, saved: FormValues): DeviceDraft | u
   if (!hasSavedText || !Object.entries(draft.controls).every(isSaved)) return draft
 
   storeDeviceDraft(place, draft.formId, null)
-  return readUnsavedDraft(place, saved)
+  return dropSavedDraftsAndRead(place, saved)
 }
 
 /** Such as the link to the slides. A checkbox has nothing to copy. */

@@ -1,10 +1,10 @@
-import { surviveLostAnswer } from '#components/ui/form/survive-lost-answer.ts'
+import { isActionOfForm, surviveLostAnswer } from '#components/ui/form/survive-lost-answer.ts'
 import type { PrefetchedPages } from './prefetched-pages.ts'
 
 /**
  * The one wrapper of `fetch`, which Next's router and server actions use too. A read is answered from `pages`, if they
- * have it. Any other request is a change: `onChange` hears when it is sent, and when it ends. Returns a function that
- * removes the wrapper.
+ * have it. Any other request is a change: `onChange` hears when it is sent, and when it ends. A form's server action
+ * also survives a lost answer here. Returns a function that removes the wrapper.
  */
 export function wrapFetch(onChange: (request?: Promise<unknown>) => void, pages?: PrefetchedPages): () => void {
   const plainFetch = window.fetch
@@ -22,7 +22,7 @@ export function wrapFetch(onChange: (request?: Promise<unknown>) => void, pages?
 
     const request = plainFetch(input, init).finally(onChange)
     onChange(request)
-    return new Headers(init?.headers).has('next-action') ? surviveLostAnswer(request) : request
+    return isActionOfForm(init) ? surviveLostAnswer(request) : request
   }
 
   return () => {

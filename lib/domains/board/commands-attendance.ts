@@ -2,7 +2,7 @@ import type { Id } from '#domains/board/model/state'
 import { commandTypesWhere } from '#domains/board/rules/access'
 import { tookPart } from '#domains/board/rules/policy'
 import { commandHashOf } from '#domains/board/write/board-change-request'
-import { markCanceledVoters } from '#domains/board/write/canceled-voters'
+import { updateCanceledVoters } from '#domains/board/write/canceled-voters'
 import { runCommandsOnLockedBoard } from '#domains/board/write/run-batch'
 import { lockEvent } from '#domains/events/store'
 import type { Tx } from '#lib/db/client'
@@ -42,6 +42,6 @@ export async function clearParticipantAttendance(
 /** Counts the votes of guests who had canceled and are back. The result of a closed board is final. Idempotent. */
 export async function countVotesOfReturnedGuests(tx: Tx, boardId: Id): Promise<void> {
   await runCommandsOnLockedBoard(tx, boardId, [], async (batch) => {
-    if (batch.board.stage !== 'closed') await markCanceledVoters(tx, boardId, batch)
+    if (batch.board.stage !== 'closed') await updateCanceledVoters(tx, boardId, batch)
   })
 }

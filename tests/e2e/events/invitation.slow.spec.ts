@@ -55,6 +55,7 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   await page.getByRole('button', { name: 'Save and preview' }).click()
   await expect(page.frameLocator('iframe').locator('strong')).toHaveText('cake')
   await expect(page.getByText('We’ll invite subscribers')).toBeHidden()
+  await expect(page.getByLabel('Days before the event')).toHaveValue('2')
   await page.getByRole('button', { name: /^Send to/ }).click()
   const earlyMail = await awaitMail(request, early, /invited: Two taps/)
   const email = await aSubscriber('Ana')

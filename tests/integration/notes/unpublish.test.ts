@@ -2,6 +2,7 @@ import { afterAll, describe, expect, it, vi } from 'vitest'
 import type { FormValues } from '#components/ui/form/form-state.ts'
 import { sessionCookie } from '#lib/auth/session'
 import { closeRateLimiters } from '#lib/http/rate-limits'
+import { newId } from '#lib/ids'
 import { aPage } from '#tests/integration/support/mentions'
 import { aMember } from '#tests/support/community/factories'
 import { writeEntry } from '../../../app/organize/library/entries/[id]/actions.ts'
@@ -35,7 +36,15 @@ const text = 'One\n\nTwo\n\nThree'
 
 async function openPage(): Promise<FormValues> {
   const { id } = await aPage('Clocks', text)
-  return { id, revision: '0', kind: 'article', title: 'Clocks', description: 'A page.', day: '2026-01-01' }
+  return {
+    id,
+    formId: newId(),
+    revision: '0',
+    kind: 'article',
+    title: 'Clocks',
+    description: 'A page.',
+    day: '2026-01-01',
+  }
 }
 
 describe('after unpublishing a page with an invalid field', () => {

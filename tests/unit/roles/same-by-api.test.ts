@@ -30,6 +30,7 @@ const sameByApi: Readonly<Record<string, string | { none: string }>> = {
   'events/[id]/guests/actions.ts seat': 'changeEventGuests seat',
   'events/[id]/guests/actions.ts decline': 'changeEventGuests remove',
   'events/[id]/guests/actions.ts remove': 'changeEventGuests remove',
+  'events/[id]/door/actions.ts approveAtCheckIn': 'changeEventGuests approve',
   'events/[id]/door/actions.ts tick': 'checkInGuest',
   'events/[id]/moderators/actions.ts assign': 'changeEventRoles assign',
   'events/[id]/moderators/actions.ts remove': 'changeEventRoles remove',

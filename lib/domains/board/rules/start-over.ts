@@ -16,7 +16,7 @@ export function lastStartOverIdOf(acts: readonly LogEntry[]): Id | null {
   return acts.findLast(({ kind }) => kind === 'start-over')?.id ?? null
 }
 
-/** Whether a note or takeaway belongs to a rehearsal. False once the log is too long to still have its end. */
+/** Whether a note or takeaway belongs to a rehearsal. Start over counts as long as the log, which is capped, has it. */
 export function isFromBeforeStartOver(command: BoardCommand, acts: readonly LogEntry[]): boolean {
   const lastId = lastStartOverIdOf(acts)
   return 'startOverId' in command && lastId !== null && command.startOverId !== lastId

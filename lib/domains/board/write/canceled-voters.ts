@@ -6,10 +6,10 @@ import { commandHashOf } from './board-change-request.ts'
 import type { CommandBatch } from './command-batch.ts'
 
 /**
- * Marks the voters who have canceled when voting ends, and unmarks them once they are back or voting is. No one is marked
- * later, so that a cancellation can't reorder a running discussion.
+ * Marks the voters who have canceled when voting ends, and unmarks them when they return or voting reopens. No one is
+ * marked later, so that a cancellation can't reorder a running discussion.
  */
-export async function markCanceledVoters(tx: Tx, boardId: Id, batch: CommandBatch): Promise<void> {
+export async function updateCanceledVoters(tx: Tx, boardId: Id, batch: CommandBatch): Promise<void> {
   const { phase, participants, ballots } = batch.board
   const canceled = votingHasEnded(phase) ? await readCanceledParticipantIds(tx, boardId) : new Set()
   const endsNow = !votingHasEnded(batch.before.phase)

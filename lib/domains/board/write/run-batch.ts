@@ -24,7 +24,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
 import { refuseNoSuchBoard } from './access-refusals.ts'
 import { type BoardRequest, earlierTopicRefsOf, needsEventLock, requestIdOf } from './board-change-request.ts'
-import { markCanceledVoters } from './canceled-voters.ts'
+import { updateCanceledVoters } from './canceled-voters.ts'
 import { CommandBatch, type LockedBoard } from './command-batch.ts'
 import { lookupIdsOf, namedIdentityOf } from './identity-of-claim.ts'
 import { participantsConnectedLocally } from './presence-tracker.ts'
@@ -125,7 +125,7 @@ async function lockAndReadBoard(
 
 async function saveCommandBatch(tx: Tx, boardId: Id, batch: CommandBatch): Promise<void> {
   if (votingHasEnded(batch.before.phase) !== votingHasEnded(batch.board.phase))
-    await markCanceledVoters(tx, boardId, batch)
+    await updateCanceledVoters(tx, boardId, batch)
 
   const { before, board, entries, auditEntries } = batch
   if (entries.length === 0) return

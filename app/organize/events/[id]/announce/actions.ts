@@ -29,6 +29,10 @@ export async function announce(_before: FormState, form: FormData): Promise<Form
       // A redirect would render the button anew, and it could no longer tell a second press.
       if (action === 'hold' || action === 'resume') return stayOnPage()
 
+      // Days that were typed but not scheduled stay in their field, beside the button that schedules them.
+      if (values.intent !== 'schedule' && values.inviteDays !== undefined && values.inviteDays !== values.savedDays)
+        return { ...stayOnPage(), values }
+
       const saved = form.get('intent') === 'add-topics' ? 'topics-accepted' : 'saved'
       redirectWithConfirmation(paths.organizeAnnounce(id), saved)
     },

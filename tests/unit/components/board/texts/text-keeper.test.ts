@@ -207,6 +207,27 @@ describe('the device', () => {
     expect(saved).toMatchObject([{ text: 'One' }, { text: 'Two' }])
   })
 
+  it('gives the next person nothing that a member types after their session has ended', () => {
+    const page = load('bo', { isMember: true })
+    const begunId = page.type({ type: 'propose', title: 'Cup', details: '' })
+    page.store.signOut()
+    page.texts.write('field', { type: 'propose', title: 'Cups', details: '' }, begunId)
+    expect(page.notSaved()).toEqual(['Cups'])
+
+    expect([load(null).notSaved(), load('mo', { isMember: true }).notSaved()]).toEqual([[], []])
+    expect(load('bo', { isMember: true }).notSaved()).toEqual(['Cups'])
+  })
+
+  it('doesn’t offer a text for editing that may be saved, though the session has ended', async () => {
+    answer = offline
+    const page = load('bo', { isMember: true })
+    page.store.openField('field')
+    await page.send(note('One'))
+    page.store.signOut()
+
+    expect(page.notSaved()).toEqual(['One'])
+  })
+
   it('keeps texts when the tab closes, but no other commands', async () => {
     answer = offline
     const page = load('ana')
