@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import type { BoardDialog } from '#components/board/dialogs/dialog.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { boardPlace } from '#components/board/live/places.ts'
@@ -51,6 +51,8 @@ function useDialogSlot(onGone?: () => void) {
   const [liveRegionHost, setLiveRegionHost] = useState<Element | null>(null)
   const opener = useRef<Element | null>(null)
   const latestKey = useRef(0)
+  // Two slots stand side by side.
+  const slotId = useId()
 
   const open = useCallback(
     (dialog: DialogRequest) => {
@@ -80,7 +82,12 @@ function useDialogSlot(onGone?: () => void) {
   }
 
   const element = shown && (
-    <shown.Dialog key={shown.key} dialog={shown.dialog} onClose={handleClose} liveRegionRef={setLiveRegionHost} />
+    <shown.Dialog
+      key={slotId + shown.key}
+      dialog={shown.dialog}
+      onClose={handleClose}
+      liveRegionRef={setLiveRegionHost}
+    />
   )
   return { open, element, liveRegionHost }
 }

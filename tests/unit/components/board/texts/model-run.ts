@@ -86,6 +86,15 @@ export class ModelRun {
     if (this.tab.fields().length === 0) await this.closeDialog()
   }
 
+  /** Sends a text, and begins to correct it. */
+  async sendAndCorrect(choice: number): Promise<void> {
+    await this.type(choice)
+    await this.send(choice)
+    await this.press(new RegExp(`^More for .*<${this.words.size - 1}>`))
+    await this.press(/^Edit/)
+    await this.type(choice)
+  }
+
   async closeDialog(): Promise<void> {
     await pass(20, () => this.tab.dialog()?.close())
   }

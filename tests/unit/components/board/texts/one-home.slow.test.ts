@@ -36,8 +36,9 @@ const steps = {
   'type and send': [8, (run, choice) => run.type(choice).then(() => run.send(choice))],
   'toggle a card': [3, (run, choice) => run.toggleCard(choice)],
   'edit and type': [5, (run, choice) => run.edit(choice).then(() => run.type(choice))],
+  'send and correct': [5, (run, choice) => run.sendAndCorrect(choice)],
   'open the form for a topic': [1, (run) => run.press(/^Propose( a topic)?$/)],
-  'close the dialog': [4, (run) => run.closeDialog()],
+  'close the dialog': [6, (run) => run.closeDialog()],
   'skip or open a question': [1, (run, choice) => run.press(/^(Skip|Next|Answer|One sentence on)/, choice)],
   'send from Not saved': [3, (run, choice) => run.press(/^(Try again|Send)$/, choice)],
 
