@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { usePressGuard } from '#components/ui/use-just-changed.ts'
 import { t } from '#lib/translation/t'
 import type { FormOverlaps } from './form-overlaps.ts'
 
@@ -9,6 +10,8 @@ export function OverlapList({ merged }: { merged: FormOverlaps }): ReactNode {
   const places = Object.entries(merged).flatMap(([name, { overlaps }]) =>
     overlaps.map((overlap, index) => ({ ...overlap, id: `${name} ${index}` })),
   )
+  // A second press would land on the button that has moved up, and bring back lines that were cut.
+  const guard = usePressGuard(String(places.length))
 
   return (
     <ul className="grid gap-5">
@@ -18,7 +21,15 @@ export function OverlapList({ merged }: { merged: FormOverlaps }): ReactNode {
           <div className="grid min-w-0 gap-2">
             <Lines label={t('Your version')} lines={mine} />
             <p>
-              <SubmitButton formNoValidate name="useMine" value={id} variant="secondary" size="small">
+              <SubmitButton
+                formNoValidate
+                name="useMine"
+                value={id}
+                variant="secondary"
+                size="small"
+                {...guard}
+                onClick={(event) => guard['aria-disabled'] && event.preventDefault()}
+              >
                 {t('Use my version')}
               </SubmitButton>
             </p>

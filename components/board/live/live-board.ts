@@ -53,6 +53,13 @@ export function createBoardLive(
   })
   const runner = createCommandRunner({ store, clock, outbox, texts, autoJoiner, manualJoiner, joinRequest })
 
+  async function mergeGuest(name: string): Promise<Outcome> {
+    const { me } = store.server()
+    const outcome = await server.join({ id: newId(), name, keepName: true, merge: true })
+    if (outcome.ok && me) texts.handOver(me.id)
+    return outcome
+  }
+
   return {
     boardId,
     store,
@@ -74,7 +81,7 @@ export function createBoardLive(
     /** Stops asking the viewer to join. The waiting command is dropped, unless they have joined. */
     endJoinPrompt: (): void => joinRequest.end(store.get().me !== null),
     /** Makes this browser's guest one participant with its seat or its member. */
-    mergeGuest: (name: string): Promise<Outcome> => server.join({ id: newId(), name, keepName: true, merge: true }),
+    mergeGuest,
     start: sync.start,
   }
 }

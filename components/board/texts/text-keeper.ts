@@ -117,6 +117,13 @@ export function createTextKeeper(store: BoardStore, boardId: Id | null, onChange
       if (text) storage.remove(text)
       publish()
     },
+    /** For a guest who gets another id with the next page, which then adopts their texts as a visitor's. */
+    handOver(guestId: Id): void {
+      for (const text of storage.list([guestId])) {
+        storage.remove(text)
+        storage.put({ ...text, author: visitor })
+      }
+    },
     /** Follows the viewer and other tabs. Returns a function that stops that. */
     start(): () => void {
       followViewer()

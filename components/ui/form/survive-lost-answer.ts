@@ -4,28 +4,54 @@ const emptyAnswer = (): Response => new Response('0:{}\n', { headers: { 'content
 /** In the data of a server action whose caller handles a failure itself, such as an autosave. */
 export const ownFailureField = 'handlesOwnFailure'
 
-/** Whether a request is a server action that a form waits for. React puts a prefix before each field's name. */
-export function isActionOfForm({ headers, body }: RequestInit = {}): boolean {
-  const names = body instanceof FormData ? [...body.keys()] : []
-  return new Headers(headers).has('next-action') && !names.some((name) => name.endsWith(ownFailureField))
-}
+/** Less than a form waits before it lets a second press through. */
+const hungMs = 15_000
 
 /**
- * The answer to a server action, or an empty one if the connection fails. Next would replace the page with the error page.
- * This way the page stays as it is, and lib/http/second-press-script.ts says what happened.
+ * Sends a server action. If the connection fails, Next would replace the page with the error page. So a form gets an
+ * empty answer instead: the page stays as it is, and lib/http/second-press-script.ts says what happened.
  */
-export async function surviveLostAnswer(request: Promise<Response>): Promise<Response> {
+export async function sendServerAction(
+  send: (signal: AbortSignal) => Promise<Response>,
+  body: unknown,
+): Promise<Response> {
+  const retry = watchForRetry()
   try {
-    const answer = await request
+    const answer = await send(retry.signal)
     // The connection can also break after the headers.
     await answer.clone().arrayBuffer()
     return answer
-  } catch {
-    for (const form of document.forms) if (form.querySelector('[data-action-pending]')) skipNextReset(form)
-
-    dispatchEvent(new Event('answer-lost'))
+  } catch (error) {
+    if (handlesOwnFailure(body)) throw error
+    if (!retry.signal.aborted) reportLostAnswer()
     return emptyAnswer()
+  } finally {
+    retry.stop()
   }
+}
+
+/** Next sends one action at a time. So a request that hangs must end when a waiting form is sent again. */
+function watchForRetry(): { signal: AbortSignal; stop(): void } {
+  const request = new AbortController()
+  const sentAt = Date.now()
+
+  function abortIfHung({ target }: Event): void {
+    if (Date.now() - sentAt >= hungMs && isWaiting(target as HTMLFormElement)) request.abort()
+  }
+
+  addEventListener('submit', abortIfHung, true)
+  return { signal: request.signal, stop: () => removeEventListener('submit', abortIfHung, true) }
+}
+
+const isWaiting = (form: HTMLFormElement): boolean => form.querySelector('[data-action-pending]') !== null
+
+/** React puts a prefix before the name of each field. */
+const handlesOwnFailure = (body: unknown): boolean =>
+  body instanceof FormData && [...body.keys()].some((name) => name.endsWith(ownFailureField))
+
+function reportLostAnswer(): void {
+  for (const form of document.forms) if (isWaiting(form)) skipNextReset(form)
+  dispatchEvent(new Event('answer-lost'))
 }
 
 /** React resets a form once its action has ended. */

@@ -1,4 +1,4 @@
-import { isActionOfForm, surviveLostAnswer } from '#components/ui/form/survive-lost-answer.ts'
+import { sendServerAction } from '#components/ui/form/survive-lost-answer.ts'
 import type { PrefetchedPages } from './prefetched-pages.ts'
 
 /**
@@ -16,13 +16,19 @@ export function wrapFetch(onChange: (request?: Promise<unknown>) => void, pages?
     return prefetched.then((answer) => answer ?? plainFetch(input, init))
   }
 
+  const change: typeof fetch = (input, init) => {
+    const request = plainFetch(input, init).finally(onChange)
+    onChange(request)
+    return request
+  }
+
   window.fetch = (input, init) => {
     const method = init?.method ?? (input instanceof Request ? input.method : 'GET')
     if (['GET', 'HEAD'].includes(method.toUpperCase())) return read(input, init)
 
-    const request = plainFetch(input, init).finally(onChange)
-    onChange(request)
-    return isActionOfForm(init) ? surviveLostAnswer(request) : request
+    if (!new Headers(init?.headers).has('next-action')) return change(input, init)
+
+    return sendServerAction((signal) => change(input, { ...init, signal }), init?.body)
   }
 
   return () => {

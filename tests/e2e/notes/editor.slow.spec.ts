@@ -78,6 +78,20 @@ function hand(page: Page, how: 'paste' | 'drop'): Promise<void> {
   )
 }
 
+/** Once a button to use a version has gone, presses the one that is left, as a double tap would. */
+function pressWhatMovesUp(page: Page): Promise<void> {
+  return page.evaluate(() => {
+    const observer = new MutationObserver(() => {
+      const buttons = document.querySelectorAll<HTMLElement>('[name="useMine"]')
+      if (buttons.length !== 1) return
+
+      observer.disconnect()
+      buttons[0]?.click()
+    })
+    observer.observe(document.body, { childList: true, subtree: true })
+  })
+}
+
 test('an organizer writes notes with a link, pictures and a photo, and gets a recap', async ({
   page,
   context,
@@ -277,6 +291,30 @@ for (const answer of ['a success', 'a conflict'])
     await press(page, 'Save draft')
     await expect(page.getByRole('article')).toContainText('Dos y tres')
   })
+
+test('a save that hangs can be sent again after 20 seconds', async ({ page }) => {
+  await page.clock.install()
+  await openNotes(page, 'One')
+  await loaded(page)
+  let hasHung = false
+  await page.route('**/organize/**', (route) => {
+    if (hasHung || !route.request().postData()?.includes('intent"')) return route.continue()
+
+    hasHung = true
+    return undefined
+  })
+
+  await field(page).fill('One, two')
+  await press(page, 'Save draft')
+  await expect.poll(() => hasHung).toBe(true)
+  await page.clock.fastForward(21_000)
+  await expect(page.locator('[inert] .cm-editor')).toHaveCount(0)
+  await field(page).fill('One, two, three')
+  await press(page, 'Save draft')
+
+  await expect(page.getByRole('article')).toContainText('One, two, three')
+  await expect(page.locator('.form-notice')).toHaveCount(0)
+})
 
 test('one press of Discard ends a restored version and the other fields, in the tab and on the server', async ({
   page,
@@ -484,6 +522,7 @@ for (const javaScriptEnabled of [true, false])
       if (javaScriptEnabled) expect(await axeFindings(page)).toEqual([])
 
       await field(page).fill('Zero\n\nOne\n\nThree\n\nVier')
+      if (javaScriptEnabled) await pressWhatMovesUp(page)
       await overlaps.last().getByRole('button', { name: 'Use my version' }).click()
       await expect(overlaps).toHaveText([/Ben said so twice/])
       await expect(typed(page)).toHaveValue('Zero\n\nOne\n\nThree\n\nCuatro')

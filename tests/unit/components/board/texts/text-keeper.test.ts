@@ -190,6 +190,14 @@ describe('the device', () => {
     expect(load('bo', { isMember: true }).notSaved()).toEqual(['Cups'])
   })
 
+  it('gives a guest’s text to the seat that they say is theirs', async () => {
+    const page = load('ana')
+    page.type(note('One'))
+    await page.mergeGuest('Bo')
+
+    expect([load('bo').notSaved(), load('ana').notSaved()]).toEqual([['One'], []])
+  })
+
   it('keeps only the texts after an ended session, and sends them only for their author', async () => {
     answer = refusing('signed-out')
     const page = load('bo', { isMember: true })
