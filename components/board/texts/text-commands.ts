@@ -47,7 +47,7 @@ export function commandToSend(typed: TextCommand, { stage }: Pick<BoardView, 'st
   switch (typed.type) {
     case 'propose':
     case 'edit-topic':
-      return { ...typed, title: typed.title?.trim() ?? '', details: typed.details?.trim() ?? '' }
+      return { ...typed, title: typed.title?.trim().replaceAll('\n', ' ') ?? '', details: typed.details?.trim() ?? '' }
     case 'set-takeaway':
       return { ...typed, text: typed.text.trim() }
     case 'edit-line':

@@ -34,7 +34,8 @@ export function useTextField({ field, prefilled, read, show }: Form) {
     store.clearRefusal(field)
   }
 
-  const keepEarlyText = useEffectEvent(() => isTyped(read()) && write())
+  // It was typed before the scripts started. `showStoredText` then tells the form about it.
+  const keepEarlyText = useEffectEvent(() => isTyped(read()) && texts.write(field, read(), null))
   useLayoutEffect(() => {
     keepEarlyText()
     return store.openField(field)

@@ -66,10 +66,12 @@ test('a full room ends its hour with a closing round', async ({ page, browser, p
     await expect(field).toHaveValue('Test the backups')
     await phone.context().setOffline(true)
     await field.press('Enter')
-    await expect(phone.getByRole('listitem').filter({ hasText: 'Test the backups' })).toContainText('You')
-    await expect(field).toHaveValue('Test the backups')
-    await phone.context().setOffline(false)
+    await expect(phone.getByRole('listitem').filter({ hasText: 'Test the backups' })).toContainText(
+      'Waiting for a connection',
+    )
     await expect(field).toBeHidden()
+    await phone.context().setOffline(false)
+    await expect(phone.getByText('Waiting for a connection')).toBeHidden()
     await expect(round.getByRole('listitem')).toContainText(['Test the backups'])
     await chooseInMore(phone, 'Test the backups', 'Edit your takeaway')
     await expect(field).toBeFocused()

@@ -57,6 +57,13 @@ export function keyboard(page: Page) {
     }
   }
 
+  /** A question ignores presses at first, as long as its animation `early-press` waits. */
+  async function untilQuestionTakesPresses(): Promise<void> {
+    const isEarly = () =>
+      document.getAnimations().some((one) => one instanceof CSSAnimation && one.animationName === 'early-press')
+    await expect.poll(() => page.evaluate(isEarly)).toBe(false)
+  }
+
   return {
     here,
     to,
@@ -70,6 +77,7 @@ export function keyboard(page: Page) {
     /** Tabs to a button or link and presses it. */
     async use(name: string | RegExp, key: 'Enter' | 'Space' = 'Enter'): Promise<void> {
       await to(name)
+      await untilQuestionTakesPresses()
       await page.keyboard.press(key)
     },
     /** Waits until this element has the focus, without a key press: where an action should move it. */
