@@ -31,6 +31,7 @@ import {
   createSeries,
   editSeries,
   publishSeriesDrafts,
+  renumberSeries,
   restoreSeriesDate,
   skipSeriesDate,
 } from '#domains/events/series/commands'
@@ -336,6 +337,12 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     await db().series.update({ where: { id }, data: { skipped: ['2099-08-13'] } })
     const run = (actor: Actor) => restoreSeriesDate(actor, id, '2099-08-13')
     return { run, act: 'series-date-restored', subjectId: id, again: 'ok' }
+  },
+  renumberSeries: async () => {
+    const { id: seriesId } = await aSeries()
+    const { id, title } = await db().event.findFirstOrThrow({ where: { seriesId }, orderBy: { date: 'desc' } })
+    await db().event.update({ where: { id }, data: { title: title.replace('#09', '#08') } })
+    return { run: (actor) => renumberSeries(actor, seriesId), act: 'event-edited', subjectId: id, again: 'ok' }
   },
   chooseModerator: async () => {
     const [{ id }, mo] = [await anEvent(), await aMember('Mo')]
