@@ -165,6 +165,8 @@ test('a board works by keyboard and has a single live region', async ({ page, br
   await guest.keyboard.type('!')
   await hands.press('Enter')
   await hands.left(/^More for .*Tab is a tool/)
+  // The dialog closes before the answer, whose announcement would replace the next one.
+  await expect(guest.locator('.line.pending')).toHaveCount(0)
 
   await hands.to('Raise hand', true)
   await hands.press('Enter')
