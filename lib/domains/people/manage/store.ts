@@ -2,7 +2,7 @@ import { countUnconfirmedSubscribers } from '#domains/people/subscriptions/store
 import { hasSimilarNameSql, personMatchesSql } from '#domains/search/store'
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { alphabeticalSql } from '#lib/db/site-language'
+import { letterByLetterSql } from '#lib/db/site-language'
 import { pageOf } from '#lib/paging'
 import {
   type ListedPerson,
@@ -31,17 +31,20 @@ const columns = {
 } as const
 
 /**
- * SQL subquery for everyone with an account or a subscription, once each. An opt-out by a guest who never subscribed is
- * stored as a subscription whose `endedAt` equals its `confirmedAt`. Such a row gets a null `source`.
+ * SQL subquery for people, from tables that include the accounts `p` and the subscriptions `s`. An opt-out by a guest who
+ * never subscribed is stored as a subscription whose `endedAt` equals its `confirmedAt`. Such a row gets a null `source`.
  */
-const allPeopleSql = Prisma.sql`(
+const peopleSql = (tables: Prisma.Sql) => Prisma.sql`(
   SELECT coalesce(p."id", s."id") AS "id", coalesce(nullif(p."name", ''), s."name", '') AS "name", "email",
          coalesce(p."role"::text, 'subscriber') AS "role", coalesce(p."createdAt", s."confirmedAt") AS "createdAt",
          p."nameHidden" IS TRUE AS "nameHidden", p."removedAt", coalesce(p."tags", '{}') AS "tags",
          s."id" IS NOT NULL AND s."endedAt" IS NULL AS "subscribed", s."confirmedAt", s."endedAt", s."importedFrom",
          CASE WHEN s."endedAt" IS DISTINCT FROM s."confirmedAt" THEN s."source" END AS "source",
          s."undeliverable" IS TRUE AS "undeliverable"
-    FROM "Person" p FULL JOIN "Subscription" s USING ("email")) p`
+    FROM ${tables}) p`
+
+/** Everyone with an account or a subscription, once each. */
+const allPeopleSql = peopleSql(Prisma.sql`"Person" p FULL JOIN "Subscription" s USING ("email")`)
 
 const filterConditions: Record<PeopleFilter, Prisma.Sql> = {
   // On a site for members only, a former subscriber can still sign in, so organizers must see them.
@@ -78,33 +81,40 @@ export async function searchPeople(query: PeopleQuery, visitCounts: Prisma.Sql):
   return { ...listed, similar: listed.found > exact.found, counts, unconfirmed }
 }
 
-function orderSql(sort: PeopleSort | undefined): Prisma.Sql {
-  const byName = Prisma.sql`${alphabeticalSql(`coalesce(nullif("name", ''), "email")`)}, "id"`
-
-  if (sort === 'newest') return Prisma.sql`"since" DESC, "email"`
-  return sort === 'came' ? Prisma.sql`"came" DESC NULLS LAST, ${byName}` : Prisma.sql`"role" <> 'organizer', ${byName}`
+/** What the list is sorted by before the name, lowest first. */
+function rankSql(sort: PeopleSort | undefined, since: Prisma.Sql): Prisma.Sql {
+  if (sort === 'newest') return Prisma.sql`now() - ${since}`
+  return sort === 'came' ? Prisma.sql`-coalesce(c."came", 0)` : Prisma.sql`"role" <> 'organizer'`
 }
 
-/** Counts and lists in one statement, because comparing names is slow. A page number beyond the end returns the last page. */
+/**
+ * Counts and lists in one statement, because comparing names is slow. It reads a person's other columns only after sorting,
+ * which is three times faster for a long list. A page number beyond the end returns the last page.
+ */
 async function readPeoplePage(
   condition: Prisma.Sql,
   { show, sort, page: wanted }: PeopleQuery,
   visitCounts: Prisma.Sql,
 ): Promise<Pick<PeoplePage, 'people' | 'page' | 'pages' | 'found'>> {
   const since = showsSubscriptions(show) ? Prisma.sql`coalesce("endedAt", "confirmedAt")` : Prisma.sql`"createdAt"`
-  const order = orderSql(sort)
+  const order = Prisma.sql`"rank", ${letterByLetterSql('"label"')}, "email"`
   // Only this order needs everyone's visits. The others count them for one page.
   const allVisits = sort === 'came' ? Prisma.sql`LEFT JOIN ${visitCounts} c ON c."personId" = "id"` : Prisma.empty
+  const onPage = peopleSql(
+    Prisma.sql`page LEFT JOIN "Person" p USING ("email") LEFT JOIN "Subscription" s USING ("email")`,
+  )
 
   const people = await db().$queryRaw<(ListedPerson & { found: number })[]>`
     WITH matches AS (
-      SELECT "id", "name", "email", "role", ${since} AS "since", "nameHidden", "tags", "subscribed", "source", "importedFrom",
-             "undeliverable", "removedAt" IS NOT NULL AS "blocked" FROM ${allPeopleSql} WHERE ${condition}),
+      SELECT ${rankSql(sort, since)} AS "rank", coalesce(nullif("name", ''), "email") AS "label", "email"
+        FROM ${allPeopleSql} ${allVisits} WHERE ${condition}),
     total AS (SELECT count(*)::int AS "found" FROM matches),
-    page AS (SELECT matches.* FROM matches ${allVisits} ORDER BY ${order}
+    page AS (SELECT * FROM matches ORDER BY ${order}
       LIMIT ${pageSize} OFFSET (SELECT least(${wanted - 1}::bigint, ("found" - 1) / ${pageSize}::int) * ${pageSize}::int FROM total))
-    SELECT *, (SELECT "found" FROM total), coalesce((SELECT c."came" FROM ${visitCounts} c WHERE c."personId" = page."id"), 0) AS "came"
-      FROM page ORDER BY ${order}`
+    SELECT "id", "name", "email", "role", ${since} AS "since", "nameHidden", "tags", "subscribed", "source", "importedFrom",
+           "undeliverable", "removedAt" IS NOT NULL AS "blocked", (SELECT "found" FROM total),
+           coalesce((SELECT c."came" FROM ${visitCounts} c WHERE c."personId" = p."id"), 0) AS "came"
+      FROM page JOIN ${onPage} USING ("email") ORDER BY ${order}`
 
   const found = people[0]?.found ?? 0
   const { page, pages } = pageOf(found, wanted, pageSize)
@@ -134,7 +144,7 @@ const hasNameSql = Prisma.sql`${filterConditions.everybody} AND p."name" <> ''`
 export async function suggestNamedPeople(typed: string): Promise<SuggestedPerson[]> {
   return db().$queryRaw`
     SELECT p."name", p."email" FROM ${allPeopleSql} WHERE ${hasNameSql} AND ${personMatchesSql(Prisma.sql`p`, typed)}
-     ORDER BY ${alphabeticalSql('p."name"')}, p."email" LIMIT ${maxSuggestions}`
+     ORDER BY ${letterByLetterSql('p."name"')}, p."email" LIMIT ${maxSuggestions}`
 }
 
 /** The people with one of these addresses who have a name. */
