@@ -30,12 +30,15 @@ export async function changeLeftOverTopic(actor: Actor, eventId: Id, change: Lef
     const event = await readEventForLeftOvers(tx, eventId)
     if (!event || !maySeeEvent(actor, event)) return refuseNoSuchBoard()
     if (actor.kind !== 'member' || !maySeeGuests(actor, event)) return refuse('not-moderator')
+    // A drop also holds for later events, so it can be undone whatever became of this one.
+    if (change.action === 'undo') return setDropped(tx, actor, eventId, from, false)
+
     const canceled = event.status === 'cancelled' && refuseIfCanceledOrDraft(event.status, null)
     if (canceled) return canceled
     if (event.boardIsClosed) return refuse('board-closed')
 
     if (change.action === 'bring') return bringUp(tx, actor, eventId, from)
-    return setDropped(tx, actor, eventId, from, change.action === 'drop')
+    return setDropped(tx, actor, eventId, from, true)
   })
 }
 

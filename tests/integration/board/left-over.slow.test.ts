@@ -88,6 +88,15 @@ it('refuses a canceled event and a closed board, and leaves a draft to organizer
   expect([await press('drop'), await press('bring', organizer)]).toEqual(['no-such-board', 'ok'])
 })
 
+it('undoes a drop after the event was canceled, so that later events are offered the topic', async () => {
+  const { next, topic, press } = await twoEvents()
+  await press('drop')
+  await db().event.update({ where: { id: next }, data: { status: 'cancelled' } })
+
+  expect(await press('undo')).toBe('ok')
+  expect(await db().topic.findFirst({ where: { id: topic.id } })).toMatchObject({ dropped: false })
+})
+
 it('brings a topic up once, without a seat or attendance, and then it can’t be dropped', async () => {
   const { next, nina, press } = await twoEvents()
   await db().event.update({ where: { id: next }, data: inDays(-0.01) })
