@@ -50,24 +50,29 @@ export const addedIds = idList
 export const notesForm = notesBody.extend({ addedIds, saveId: optional(id), emailsSubscribers: optionalBoolean })
 export type NotesInput = z.output<typeof notesForm>
 
-const topicPlace = { topicId: z.string(), seen: z.enum(['draft', 'shared', 'published']) }
+export const notesVisibility = z.enum(['draft', 'shared', 'published'])
 
-/** `seen` is who read the notes when their page was shown, and `base` is the text that Edit opened. */
+const topicPlace = z.object({
+  topicId: z.string(),
+  seen: notesVisibility.describe('The `visibility` that you read. Notes that have more readers by now aren’t saved.'),
+})
+const topicText = topicPlace.extend({
+  base: z
+    .string()
+    .max(80_000)
+    .overwrite((text) => text.replaceAll('\r\n', '\n'))
+    .describe('The topic’s `markdown` that you read.'),
+  markdown: notesBody.shape.markdown.min(1, {
+    error: tLater('A topic can’t be empty. To delete it, press “Edit notes”.'),
+  }),
+})
+const topicTakeaway = topicPlace.extend({
+  takeaway: prose(tField('The text'), 1_000, 'one').min(1, { error: tLater('Write the takeaway first.') }),
+})
+
 export const topicEdit = z.discriminatedUnion('kind', [
-  z.object({
-    ...topicPlace,
-    kind: z.literal('text'),
-    base: z
-      .string()
-      .max(80_000)
-      .overwrite((text) => text.replaceAll('\r\n', '\n')),
-    markdown: notesBody.shape.markdown,
-  }),
-  z.object({
-    ...topicPlace,
-    kind: z.literal('takeaway'),
-    takeaway: prose(tField('The text'), 1_000, 'one').min(1, { error: tLater('Write the takeaway first.') }),
-  }),
+  topicText.extend({ kind: z.literal('text') }),
+  topicTakeaway.extend({ kind: z.literal('takeaway') }),
 ])
 export type TopicEdit = z.output<typeof topicEdit>
 
@@ -78,6 +83,8 @@ export const notesActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('begin') }),
   z.object({ action: z.literal('close-board') }),
   z.object({ action: z.enum(['save', 'publish']), ...notesBody.shape }),
+  topicText.extend({ action: z.literal('save-topic') }),
+  topicTakeaway.extend({ action: z.literal('add-takeaway') }),
   z.object({
     action: z
       .literal('remove-private-text')

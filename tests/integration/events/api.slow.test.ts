@@ -305,6 +305,27 @@ it('begins, saves, publishes and unpublishes the notes', async () => {
   expect(await ask(notes.POST, which, { action: 'unpublish' })).toBe('not-published')
 })
 
+it('edits one topic of published notes, and emails no one', async () => {
+  const past = await anEvent({ startsAt: new Date('2026-01-01T10:00Z'), endsAt: new Date('2026-01-01T11:00Z') })
+  const which = { eventId: past.id }
+  await ask(notes.POST, which, { action: 'begin' })
+  await ask(notes.POST, which, { action: 'publish', revision: 0, markdown: '## Tea\n\n## Cake' })
+  await db().$executeRaw`DELETE FROM graphile_worker._private_jobs`
+  const read = (await ask(notes.GET, which)) as { notes: { visibility: string; topics: Record<string, string>[] } }
+  const [tea] = read.notes.topics
+  const place = { topicId: tea?.id, seen: read.notes.visibility }
+  const edit = { action: 'save-topic', ...place, base: tea?.markdown, markdown: '## Tea\n\nGreen.' }
+
+  expect(await ask(notes.POST, which, { ...edit, seen: 'draft' })).toBe('edited-meanwhile')
+  expect(await ask(notes.POST, which, edit)).toBeNull()
+  expect(await ask(notes.POST, which, { ...edit, markdown: '## Tea\n\nBlack.' })).toBe('edited-meanwhile')
+  expect(await ask(notes.POST, which, { action: 'add-takeaway', ...place, takeaway: 'Brew' })).toBeNull()
+
+  const markdown = '## Tea\n\nGreen.\n\n### Takeaways\n\n- Brew\n\n## Cake'
+  expect(await ask(notes.GET, which)).toMatchObject({ notes: { markdown } })
+  expect(await db().$queryRaw`SELECT 1 FROM graphile_worker.jobs WHERE "task_identifier" = 'thank-guests'`).toEqual([])
+})
+
 it('closes the board that the notes wait for', async () => {
   const past = await anEvent({ startsAt: new Date('2026-01-01T10:00Z'), endsAt: new Date('2026-01-01T11:00Z') })
   const which = { eventId: past.id }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { setNameHiddenOnAllBoards } from '#domains/board/commands-hide-name'
 import { importFile } from '#domains/import/run/commands'
 import { getOpenActions } from '#domains/notes/action-items/action-items'
-import { mergeTypedWithSavedText } from '#domains/notes/editing/autosave-and-history'
+import { keepTypedAsVersion, mergeTypedWithSavedText } from '#domains/notes/editing/autosave-and-history'
 import { publishNotes, saveNotes, shareNotes } from '#domains/notes/editing/commands'
 import { runNotesAction } from '#domains/notes/editing/commands-api'
 import { removeUnpublishableFromNotes } from '#domains/notes/editing/commands-remove-unpublishable'
@@ -11,8 +11,10 @@ import { newOffersOf } from '#domains/notes/text/rules-board-offers'
 import { textOfMissingItem, withMissingItems } from '#domains/notes/text/rules-missing-board-items'
 import { deletePersonAsOrganizer } from '#domains/privacy/commands'
 import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import { aRunningMeeting } from '#tests/integration/notes/drafted-meeting'
 import { accepted, codeOf, run } from '#tests/integration/support/board'
+import { openTopic } from '#tests/integration/support/topic-edits'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { anEvent } from '#tests/support/community/factories'
 import { uploadOf } from '#tests/support/text/imports'
@@ -263,6 +265,36 @@ it('doesn’t bring an erased name back from an editor that was open', async () 
   expect(codeOf(await write(saveNotes, typed))).toBe('edited-meanwhile')
   const merged = accepted(await mergeTypedWithSavedText(organizer, { textKind: 'notes', textId: eventId }, typed))
   expect(merged.markdown).toBe(typed.markdown.replace(' (Zora)', ''))
+
+  accepted(await keepTypedAsVersion(organizer, { textKind: 'notes', textId: eventId }, { ...typed, formId: newId() }))
+  expect(await withVersions()).toContain('Hello')
+  expect(await withVersions()).not.toContain('(Zora)')
+})
+
+it.each([
+  ['Book the room (Zora)\n- Ask Zora’s friend', 'Book the room\n- Ask Zora’s friend'],
+  ['Book the big room (Zora)', 'Book the big room'],
+  ['Book the room (Sam)', 'Book the room (Sam)'],
+])('saves %j from a topic that was open as %j once she is erased', async (typed, saved) => {
+  const { eventId, organizer, write, draft, erase } = await aDraft()
+  accepted(await write(publishNotes))
+  const topic = await openTopic(organizer, eventId, 0)
+  await erase()
+
+  expect(accepted(await topic.save(topic.text.replace('Book the room (Zora)', typed)))).toBeNull()
+  expect(await draft()).toContain(`- ${saved}\n`)
+  expect(await withVersions()).not.toContain('(Zora)')
+})
+
+it('doesn’t offer an erased name as my version of a topic', async () => {
+  const { eventId, organizer, write, draft, erase } = await aDraft()
+  accepted(await write(publishNotes))
+  const topic = await openTopic(organizer, eventId, 0)
+  await erase()
+  accepted(await write(saveNotes, { markdown: (await draft()).replace('the room', 'the hall') }))
+
+  const conflict = accepted(await topic.save(topic.text.replace('the room', 'the big room')))
+  expect(conflict?.merged.overlaps).toMatchObject([{ saved: ['- Book the hall'], mine: ['- Book the big room'] }])
 })
 
 it('keeps the name of someone else who took on the same action', async () => {

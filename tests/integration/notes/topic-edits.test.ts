@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { publishNotes } from '#domains/notes/editing/commands'
 import { updateNotesDraft } from '#domains/notes/editing/commands-draft-from-board'
+import { notesActionBody, topicEdit } from '#domains/notes/schema'
 import { db } from '#lib/db/client'
 import { aRunningMeeting } from '#tests/integration/notes/drafted-meeting'
 import { openTopic } from '#tests/integration/support/topic-edits'
@@ -57,10 +58,10 @@ it('merges two edits of one topic, and saves neither over the other', async () =
 })
 
 it('never takes a copy for a topic that is gone, nor lets a topic swallow the next', async () => {
-  const { open, draft } = await aDraft('## Tea\n\n## Tea\n\n## Cake')
+  const { open, draft, save } = await aDraft('## Tea\n\n## Tea\n\n## Cake')
   const first = await open(0)
   expect(codeOf(await first.save('## Tea\n\n```'))).toBe('spills-over')
-  valued(await first.save(''))
+  await save('## Tea\n\n## Cake')
 
   expect(codeOf(await first.addTakeaway('Brew'))).toBe('topic-gone')
   expect(await draft()).toBe('## Tea\n\n## Cake')
@@ -94,4 +95,15 @@ it('reaches readers only from an organizer’s page that showed them, and emails
   valued(await (await open(0, organizer)).addTakeaway('Brew'))
   expect(await draft()).toContain('- Brew')
   expect(await db().$queryRaw`SELECT 1 FROM graphile_worker.jobs WHERE "task_identifier" = 'thank-guests'`).toEqual([])
+})
+
+it('refuses an emptied topic, from the form and from a program', () => {
+  const emptied = { topicId: 'tea', seen: 'draft', base: '## Tea', markdown: ' \r\n' }
+  const answers = [
+    topicEdit.safeParse({ ...emptied, kind: 'text' }),
+    notesActionBody.safeParse({ ...emptied, action: 'save-topic' }),
+  ]
+
+  for (const { error } of answers)
+    expect(error?.issues).toMatchObject([{ path: ['markdown'], message: expect.stringContaining('can’t be empty') }])
 })

@@ -26,7 +26,6 @@ it('replaces a topic, and keeps every other character', () => {
 
 it.each([
   ['## Queues\n\n## A second topic', true],
-  ['', true],
   ['## Queues\n\n```\nopen', false],
   ['No heading', false],
   ['# Above the others', false],

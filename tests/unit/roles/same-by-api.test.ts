@@ -46,7 +46,7 @@ const sameByApi: Readonly<Record<string, string | { none: string }>> = {
   'events/[id]/notes/actions.ts sendNow': 'changeNotes send-now',
   'events/[id]/notes/actions.ts stopSharing': 'changeNotes unpublish',
   'events/[id]/notes/actions.ts writeNotes': 'changeNotes save',
-  'events/[id]/notes/actions.ts writeTopic': 'changeNotes save',
+  'events/[id]/notes/actions.ts writeTopic': 'changeNotes save-topic',
   'events/[id]/notes/actions.ts addLink': 'createResource',
   'events/[id]/actions.ts remove': 'changeEventStatus delete',
   'series/[id]/actions.ts end': 'changeSeriesStatus end',

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { eventParams } from '#domains/events/schema'
-import { notesActionBody } from '#domains/notes/schema'
+import { notesActionBody, notesVisibility } from '#domains/notes/schema'
 import { operation } from '#lib/http/handler/api-operation'
 
 export const readNotes = operation({
@@ -16,8 +16,10 @@ export const readNotes = operation({
       notes: z
         .strictObject({
           status: z.enum(['draft', 'published']),
+          visibility: notesVisibility.describe('Like `status`, but `shared` for a draft that is shared by link.'),
           revision: z.int().min(0),
           markdown: z.string(),
+          topics: z.array(z.strictObject({ id: z.string(), title: z.string(), markdown: z.string() })),
           updatedAt: z.iso.datetime(),
           photos: z.array(z.strictObject({ url: z.string(), alt: z.string(), width: z.int(), height: z.int() })),
           recordingUrl: z.string().nullable(),
@@ -41,7 +43,7 @@ export const changeNotes = operation({
   tag: 'organizing',
   access: 'moderators-and-note-takers',
   summary:
-    'Begins the notes of an event, from its closed board if there is one, saves them, publishes or unpublishes them. `close-board` closes a board that is still running, which drafts the notes; note-takers may not. Only organizers publish and unpublish. Publishing also sends them to the guests with the thank-you email. Those emails wait ten minutes for corrections, unless you call `send-now`. Notes that are shared by link in Organize are a `draft` that only organizers save, and `unpublish` stops sharing them. Notes with readers are refused as `private-text` while they hold the event’s link to join, or a whole item that was hidden or withdrawn on the board; the answer names each. Send the `revision` that you read. Photos, `recordingUrl`, `slidesUrl` and `came` stay as they are unless you send them.',
+    'Begins the notes of an event, from its closed board if there is one, saves them, publishes or unpublishes them. `close-board` closes a board that is still running, which drafts the notes; note-takers may not. Only organizers publish and unpublish. Publishing also sends them to the guests with the thank-you email. Those emails wait ten minutes for corrections, unless you call `send-now`. Notes that are shared by link in Organize are a `draft` that only organizers save, and `unpublish` stops sharing them. Notes with readers are refused as `private-text` while they hold the event’s link to join, or a whole item that was hidden or withdrawn on the board; the answer names each. Send the `revision` that you read. Photos, `recordingUrl`, `slidesUrl` and `came` stay as they are unless you send them. `save-topic` and `add-takeaway` change one of the `topics` that you read, and email no one.',
   byToken: true,
   params: eventParams,
   body: notesActionBody,
@@ -54,8 +56,8 @@ export const changeNotes = operation({
   refusals: {
     403: ['not-your-notes', 'organizers-only', 'already-published', 'not-moderator'],
     404: ['no-such-event', 'no-notes'],
-    409: ['edited-meanwhile', 'not-published', 'event-cancelled', 'meeting-ahead', 'board-running'],
-    422: ['notes-empty', 'private-text', 'no-such-picture', 'text-too-long', 'text-too-nested'],
+    409: ['edited-meanwhile', 'not-published', 'event-cancelled', 'meeting-ahead', 'board-running', 'topic-gone'],
+    422: ['notes-empty', 'private-text', 'no-such-picture', 'text-too-long', 'text-too-nested', 'spills-over'],
     429: ['too-many'],
   },
 })

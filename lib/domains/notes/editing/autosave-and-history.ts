@@ -65,12 +65,14 @@ async function storeAutosave(
   return transaction(async (tx) => {
     const text = await loadEditableText(tx, actor, ref)
     if (!text.ok) return text
-    const { owner, editorId: authorId, saved } = text.value
+    const { owner, editorId: authorId, saved, notesRevision = 0 } = text.value
     if (!owner) return fail('invalid', 'no-autosave', t('Only notes and library pages are saved as you type.'))
 
-    const { formId, markdown, addedIds } = input
+    const { formId, addedIds } = input
     const arrived = await readArrivedSave(tx, owner, authorId, idsOf(input))
     const revision = Math.max(input.revision, arrived?.revision ?? 0)
+    // A text from before someone was erased would put their name back into the versions.
+    const markdown = revision < notesRevision ? await withoutErasedOwners(tx, owner, input.markdown) : input.markdown
     if (owner.notesId && addedIds) await markItemsTaken(tx, owner.notesId, addedIds)
 
     await deleteAutosaves(tx, authorId, input)
@@ -143,7 +145,7 @@ export async function uploadPicture(actor: Actor, ref: TextRef, bytes: Bytes): P
  * A text that the actor may edit. `owner` names the notes or library page that its versions belong to, and is null for
  * a text without versions. `saved` is empty before the first save.
  */
-type EditableText = { editorId: string; owner: VersionOwner | null; saved: string }
+type EditableText = { editorId: string; owner: VersionOwner | null; saved: string; notesRevision?: number }
 
 async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: TextRef): Promise<Result<EditableText>> {
   if (actor.kind !== 'member')
@@ -157,7 +159,12 @@ async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: Text
     const meeting = await loadNotesForEditor(tx, actor, textId ?? '')
     if (!meeting.ok) return meeting
     const { event, notes } = meeting.value
-    return ok({ editorId, owner: { notesId: event.id, entryId: null }, saved: notes.markdown })
+    return ok({
+      editorId,
+      owner: { notesId: event.id, entryId: null },
+      saved: notes.markdown,
+      notesRevision: notes.revision,
+    })
   }
   if (!mayEditLibrary(actor)) return organizersOnly(t('Only organizers can edit the library.'))
   const entry = textId && isId(textId) ? await readEntry(tx, { id: textId }) : null
@@ -223,7 +230,7 @@ export async function mergeTypedWithSavedText(
   const { owner, saved } = text.value
   const base = owner && (await readTextAtRevision(db(), owner, typed.revision))
   const { fromTyped, fromVersion } = await readWithdrawnBoardTextFilters(text.value)
-  const mine = await withoutErasedOwners(owner, typed.markdown)
+  const mine = await withoutErasedOwners(db(), owner, typed.markdown)
   // Trimmed like the typed text: a generated draft ends with a line break.
   const theirs = saved.trim()
 
@@ -250,9 +257,9 @@ function withoutWithdrawnLines(merged: MergedText, filter: (text: string) => str
 }
 
 /** Erasing a person also changes the version that a merge starts from, so their name would pass for the editor's own words. */
-async function withoutErasedOwners(owner: VersionOwner | null, typed: string): Promise<string> {
+async function withoutErasedOwners(tx: Tx, owner: VersionOwner | null, typed: string): Promise<string> {
   if (!owner?.notesId) return typed
-  return withoutOwnerNames(typed, await readOwnedActions(db(), owner.notesId, erasedOwners, typed))
+  return withoutOwnerNames(typed, await readOwnedActions(tx, owner.notesId, erasedOwners, typed))
 }
 
 /** Renders a text as its page would, without saving it. */

@@ -1,12 +1,13 @@
 import { getBoardPrivacyInfo } from '#domains/notes/board-privacy'
-import type { NotesAction, NotesInput } from '#domains/notes/schema'
+import type { NotesAction, NotesInput, TopicEdit } from '#domains/notes/schema'
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import type { Result } from '#lib/result'
+import { ok, type Result } from '#lib/result'
 import { loadNotesForEditor, publishNotes, saveNotes, startNotes, unpublishNotes } from './commands.ts'
 import { closeBoardForNotes } from './commands-close-board.ts'
 import { emailNewLink, sendNotesEmailsNow } from './commands-emails.ts'
 import { removeUnpublishableFromNotes } from './commands-remove-unpublishable.ts'
+import { saveTopic, topicChanged } from './topic-edits.ts'
 
 /** Runs one of the API's actions on an event's notes. */
 export function runNotesAction(actor: Actor, eventId: string, input: NotesAction): Promise<Result<null>> {
@@ -19,6 +20,10 @@ export function runNotesAction(actor: Actor, eventId: string, input: NotesAction
       return saveNotes(actor, eventId, input)
     case 'publish':
       return publishWithReviewDefaults(actor, eventId, input)
+    case 'save-topic':
+      return saveTopicOrRefuse(actor, eventId, { ...input, kind: 'text' })
+    case 'add-takeaway':
+      return saveTopicOrRefuse(actor, eventId, { ...input, kind: 'takeaway' })
     case 'remove-private-text':
       return removeUnpublishableFromNotes(actor, eventId)
     case 'send-now':
@@ -28,6 +33,14 @@ export function runNotesAction(actor: Actor, eventId: string, input: NotesAction
     case 'unpublish':
       return unpublishNotes(actor, eventId, null)
   }
+}
+
+/** A program reads the topic again, where the form shows both edits. */
+async function saveTopicOrRefuse(actor: Actor, eventId: string, edit: TopicEdit): Promise<Result<null>> {
+  const conflict = await saveTopic(actor, eventId, edit)
+  if (!conflict.ok) return conflict
+
+  return conflict.value ? topicChanged() : ok(null)
 }
 
 /** As the review does, publishing a draft makes the board's own notes private: they have what was edited out. */

@@ -1,5 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { TopicEdit } from '#domains/notes/schema'
+import { erasedOwners, readOwnedActions } from '#domains/notes/store-owned-actions'
+import { withoutOwnerNames } from '#domains/notes/text/rules-owner-names'
 import {
   identityOf,
   keepsOtherParts,
@@ -14,7 +16,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { type Rendered, renderMarkdown } from '#lib/markdown/render'
-import { fail, ok, type Result } from '#lib/result'
+import { editConflict, fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { loadNotesForEditor, saveNotesWithoutEmails } from './commands.ts'
 import { checkMayWriteNotes, checkNoNewReaders, invalidText } from './rules-saving.ts'
@@ -58,15 +60,27 @@ async function trySavingTopic(actor: Actor, eventId: string, edit: TopicEdit): P
   const topic = topics.find(({ id }) => id === edit.topicId)
   if (!topic) return edit.kind === 'text' && topics.some(({ text }) => text === edit.markdown) ? ok(null) : topicGone()
 
-  const text = edit.kind === 'text' ? edit.markdown : withTypedTakeaway(topic, edit.takeaway)
+  const { base, text } = await textsOfEdit(eventId, topic, edit)
   if (text === topic.text) return ok(null)
-  if (edit.kind === 'text' && edit.base !== topic.text)
-    return ok({ base: topic.text, merged: mergeTexts(edit.base, topic.text, text) })
+  if (base !== topic.text) return ok({ base: topic.text, merged: mergeTexts(base, topic.text, text) })
 
   const markdown = replaceTopic(withoutHiddenComments(notes), topic, text)
   if (!markdown.ok) return markdown
 
   return saveNotesWithoutEmails(actor, eventId, { markdown: markdown.value, revision: notes.revision })
+}
+
+/** The topic's text before and after an edit. A form that was open while someone was erased still has their name in both. */
+async function textsOfEdit(
+  eventId: string,
+  topic: TopicText,
+  edit: TopicEdit,
+): Promise<{ base: string; text: string }> {
+  if (edit.kind === 'takeaway') return { base: topic.text, text: withTypedTakeaway(topic, edit.takeaway) }
+  if (edit.base === topic.text) return { base: edit.base, text: edit.markdown }
+
+  const erased = await readOwnedActions(db(), eventId, erasedOwners, edit.base)
+  return { base: withoutOwnerNames(edit.base, erased), text: withoutOwnerNames(edit.markdown, erased) }
 }
 
 function replaceTopic(before: string, topic: TopicText, text: string): Result<string> {
@@ -80,6 +94,9 @@ function replaceTopic(before: string, topic: TopicText, text: string): Result<st
     t('That would change other parts of the notes. Check its headings and code blocks.'),
   )
 }
+
+export const topicChanged = (): ReturnType<typeof editConflict> =>
+  editConflict(t('Someone else just changed this topic.'))
 
 const topicGone = () =>
   fail('conflict', 'topic-gone', t('This topic was just changed or removed. Copy your text, then reload the page.'))

@@ -40,8 +40,7 @@ export function identityOf(topic: TopicText, all: readonly TopicText[]): string 
 }
 
 export function withTopicText(markdown: string, { from, text }: TopicText, newText: string): string {
-  const rest = markdown.slice(from + text.length)
-  return markdown.slice(0, from) + (newText === '' ? rest.trimStart() : newText + rest)
+  return markdown.slice(0, from) + newText + markdown.slice(from + text.length)
 }
 
 /** False if the new text spills over, as an open code block or a missing heading does. */

@@ -32,7 +32,7 @@ import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
 import { emailNewLink, emailNotes, sendNotesEmailsNow } from '#domains/notes/editing/commands-emails'
 import { removeUnpublishableFromNotes } from '#domains/notes/editing/commands-remove-unpublishable'
 import type { TextRef } from '#domains/notes/editing/rules'
-import { saveTopic, type TopicConflict } from '#domains/notes/editing/topic-edits'
+import { saveTopic, type TopicConflict, topicChanged } from '#domains/notes/editing/topic-edits'
 import { addLinkOfNotes } from '#domains/notes/links-for-library'
 import { getNotesForEditor } from '#domains/notes/queries'
 import { notesForm, notesIntent, topicEdit } from '#domains/notes/schema'
@@ -43,9 +43,9 @@ import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import { paths } from '#lib/paths'
-import { editConflict, type Failure } from '#lib/result'
+import type { Failure } from '#lib/result'
 import { id, optionalBoolean } from '#lib/text/schemas'
-import { t, tLater } from '#lib/translation/t'
+import { tLater } from '#lib/translation/t'
 
 const eventIdForm = z.object({ eventId: id })
 const reviewForm = eventIdForm.extend({
@@ -99,7 +99,7 @@ export async function writeTopic(_before: FormState, form: FormData): Promise<Fo
 function formAfterConflict(typed: FormValues, { base, merged }: TopicConflict): FormState {
   refresh()
   const overlaps = merged.overlaps.length > 0 ? serializeOverlaps({ markdown: merged }) : ''
-  const { failure } = editConflict(t('Someone else just changed this topic.'))
+  const { failure } = topicChanged()
   return { failure, values: { ...typed, base, markdown: merged.text, overlaps } }
 }
 

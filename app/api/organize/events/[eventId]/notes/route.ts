@@ -1,5 +1,6 @@
 import { changeNotes, readNotes } from '#domains/notes/editing/api'
 import { runNotesAction } from '#domains/notes/editing/commands-api'
+import { editableTopicsOf } from '#domains/notes/editing/topic-edits'
 import { getNotesForEditor } from '#domains/notes/queries'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
@@ -11,8 +12,9 @@ export const GET = handle(readNotes, async ({ actor, params }) => {
   if (!found.ok) return found
   const { notes, hiddenWords } = found.value
   if (!notes) return ok({ notes, hiddenWords })
-  const { status, revision, markdown, updatedAt, extras } = notes
-  return ok({ notes: { status, revision, markdown, updatedAt, ...extras }, hiddenWords })
+  const { status, visibility, revision, markdown, updatedAt, extras } = notes
+  const topics = editableTopicsOf(notes).map(({ id, title, text }) => ({ id, title, markdown: text }))
+  return ok({ notes: { status, visibility, revision, markdown, topics, updatedAt, ...extras }, hiddenWords })
 })
 
 export const POST = handle(changeNotes, ({ actor, params, body }) =>
