@@ -12,10 +12,19 @@ type EarlierTopicsValue = {
   reading?: Earlier['reading']
   origins: ReadonlyMap<string, Origin>
   reload: () => void
+  /** The keys of the topics that the viewer dropped on this page. They stay in `waiting`, so that their Undo does. */
+  dropped: readonly string[]
+  markDropped: (key: string, isDropped: boolean) => void
 }
 
 const noEarlierTopics: Earlier = { waiting: [], carried: [] }
-const EarlierContext = createContext<EarlierTopicsValue>({ waiting: [], origins: new Map(), reload: () => undefined })
+const EarlierContext = createContext<EarlierTopicsValue>({
+  waiting: [],
+  origins: new Map(),
+  reload: () => undefined,
+  dropped: [],
+  markDropped: () => undefined,
+})
 
 /** Returns the topics left over from earlier boards. They come with the page and are refetched, not streamed. */
 export function useEarlierTopics(): EarlierTopicsValue {
@@ -33,12 +42,12 @@ type Props = { first?: Earlier | undefined; children: ReactNode }
  */
 export function EarlierTopicsProvider({ first = noEarlierTopics, children }: Props): ReactNode {
   const { boardId, practice } = useBoardLive()
-  const [earlier, setEarlier] = useState(first)
+  const { earlier, setEarlier, dropped, markDropped } = useEarlierWithDrops(first)
   const maySeeNames = useBoard(({ joined, me, view }) => joined && (me?.moderator === true || !authorsAreHidden(view)))
   const [loadedWithNames, setReadAs] = useState(maySeeNames)
   const reload = useCallback(() => {
     if (!practice) fetchEarlierTopics(boardId).then(setEarlier, () => undefined)
-  }, [boardId, practice])
+  }, [boardId, practice, setEarlier])
   const origins = useMemo(
     () => new Map([...earlier.waiting, ...earlier.carried].map((origin) => [earlierTopicKey(origin), origin])),
     [earlier],
@@ -58,10 +67,33 @@ export function EarlierTopicsProvider({ first = noEarlierTopics, children }: Pro
   }, [maySeeNames, loadedWithNames, reload])
   useOnReopening(reload)
   const known = useMemo(
-    () => ({ waiting: earlier.waiting, reading: earlier.reading, origins, reload }),
-    [earlier, origins, reload],
+    () => ({ waiting: earlier.waiting, reading: earlier.reading, origins, reload, dropped, markDropped }),
+    [earlier, origins, reload, dropped, markDropped],
   )
   return <EarlierContext value={known}>{children}</EarlierContext>
+}
+
+/** The server leaves out dropped topics, so `setEarlier` puts the viewer's drops back in their places. */
+function useEarlierWithDrops(first: Earlier) {
+  const [state, setState] = useState({ earlier: first, dropped: [] as string[] })
+
+  const setEarlier = useCallback((loaded: Earlier) => {
+    setState(({ earlier, dropped }) => {
+      const isDropped = (topic: EarlierTopic) => dropped.includes(earlierTopicKey(topic))
+      const waiting = loaded.waiting.filter((topic) => !isDropped(topic))
+      for (const [at, topic] of earlier.waiting.entries()) if (isDropped(topic)) waiting.splice(at, 0, topic)
+      return { earlier: { ...loaded, waiting }, dropped }
+    })
+  }, [])
+
+  const markDropped = useCallback((key: string, isDropped: boolean) => {
+    setState(({ earlier, dropped }) => ({
+      earlier,
+      dropped: isDropped ? [...dropped, key] : dropped.filter((other) => other !== key),
+    }))
+  }, [])
+
+  return { ...state, setEarlier, markDropped }
 }
 
 /** A page that was loaded while its board was closed has no waiting topics. */

@@ -159,21 +159,20 @@ function EarlierTopicItem({ topic }: { topic: EarlierTopic }): ReactNode {
   )
 }
 
-/** Dropping changes the earlier board, so it is no command of this one. It doesn't reload the list, so that Undo stays. */
+/** Dropping changes the earlier board, so it is no command of this one. */
 function useDrop({ boardId: fromBoardId, topicId: fromTopicId }: EarlierTopic) {
   const { boardId } = useBoardLive()
-  const [state, setState] = useState({ isDropped: false, isBusy: false, refusal: '' })
-  const { isDropped } = state
+  const { dropped, markDropped } = useEarlierTopics()
+  const [state, setState] = useState({ isBusy: false, refusal: '' })
+  const key = earlierTopicKey({ boardId: fromBoardId, topicId: fromTopicId })
+  const isDropped = dropped.includes(key)
 
   const toggle = async (): Promise<void> => {
-    setState({ isDropped, isBusy: true, refusal: '' })
+    setState({ isBusy: true, refusal: '' })
     const body = { action: isDropped ? 'undo' : 'drop', fromBoardId, fromTopicId }
     const done = await awaitRequestOutcome(postJson(paths.api.leftOverTopics(boardId), body))
-    setState({
-      isDropped: done.ok ? !isDropped : isDropped,
-      isBusy: false,
-      refusal: done.ok ? '' : done.refusal.message,
-    })
+    if (done.ok) markDropped(key, !isDropped)
+    setState({ isBusy: false, refusal: done.ok ? '' : done.refusal.message })
   }
-  return { ...state, toggle }
+  return { ...state, isDropped, toggle }
 }

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
-import type { FormAction } from '#components/ui/form/form-state.ts'
+import type { FormState, FormValues } from '#components/ui/form/form-state.ts'
 import { useForm } from '#components/ui/form/use-form.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { ignoreSecondClick } from '#components/ui/second-click.ts'
@@ -15,24 +15,38 @@ import { formatLocalMonthAndDay } from '#lib/time/local-format'
 import { t, tIn } from '#lib/translation/t'
 import { OverviewList } from './overview-list.tsx'
 
-type Shared = { event: { id: string; slug: string }; change: FormAction }
+/** `sent` has the last values that were accepted for each topic, by its id. */
+export type LeftOverState = FormState & { sent?: Record<string, FormValues> }
+
+type Props = {
+  event: { id: string; slug: string }
+  topics: readonly LeftOverTopic[]
+  change: (before: LeftOverState, form: FormData) => Promise<LeftOverState>
+}
 
 /** The topics of earlier events that this one is offered, each with Bring it up and Drop. */
-export function LeftOverTopics({ topics, ...shared }: Shared & { topics: readonly LeftOverTopic[] }): ReactNode {
+export function LeftOverTopics({ event, topics, change }: Props): ReactNode {
+  const { state, submit } = useForm(change)
   const title = t('{count, plural, one {# topic left over} other {# topics left over}}', { count: topics.length })
 
+  // Without JavaScript, only the answer knows a dropped topic. It comes first, so that its Undo isn't folded away.
+  const dropped = Object.values(state.sent ?? {})
+    .filter(({ action, fromTopicId }) => action === 'drop' && !topics.some(({ topicId }) => topicId === fromTopicId))
+    .flatMap(({ topic }): LeftOverTopic[] => (topic ? [JSON.parse(topic)] : []))
+
   return (
-    <OverviewList title={title} items={topics} keyOf={earlierTopicKey}>
-      {(topic) => <LeftOverForm topic={topic} {...shared} />}
+    <OverviewList title={title} items={[...dropped, ...topics]} keyOf={earlierTopicKey}>
+      {(topic) => <LeftOverForm {...{ topic, event, state, submit }} />}
     </OverviewList>
   )
 }
 
-function LeftOverForm({ topic, event, change }: Shared & { topic: LeftOverTopic }): ReactNode {
+type FormProps = Pick<Props, 'event'> & { topic: LeftOverTopic; state: LeftOverState; submit: (form: FormData) => void }
+
+function LeftOverForm({ topic, event, state, submit }: FormProps): ReactNode {
   const { boardId, topicId, title } = topic
-  const { failure, submit, typed } = useForm(change)
-  // Without JavaScript, React may give this row the result of another row's form.
-  const done = typed.fromTopicId === topicId ? typed.action : undefined
+  const failure = state.values.fromTopicId === topicId ? state.failure : null
+  const done = state.sent?.[topicId]?.action
   const isDropped = done === 'drop'
   const dropLabel = isDropped ? t('Undo') : tIn('verb', 'Drop')
 
@@ -48,6 +62,7 @@ function LeftOverForm({ topic, event, change }: Shared & { topic: LeftOverTopic 
       <input type="hidden" name="id" value={event.id} />
       <input type="hidden" name="fromBoardId" value={boardId} />
       <input type="hidden" name="fromTopicId" value={topicId} />
+      <input type="hidden" name="topic" value={JSON.stringify(topic)} />
       <div className="min-w-0 flex-1 basis-36 wrap-anywhere">
         <p dir={directionOf(title)}>{isDropped ? <s className="text-muted">{title}</s> : title}</p>
         <p ref={status} tabIndex={-1} aria-live="polite" className="text-fine text-muted outline-none">

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
+import { paths } from '#lib/paths'
 import { hourMs } from '#lib/time/lengths'
 import { test } from '#tests/e2e/support/browser'
 import { timesInUtc } from '#tests/support/community/meeting'
@@ -99,7 +100,7 @@ test('on a phone, a guest is a name and one line, and the lists sort and filter 
 test.describe('with JavaScript', () => {
   test.use({ javaScriptEnabled: true })
 
-  test('left-over topics are brought up and dropped on the overview and on the board', async ({ page }) => {
+  test('left-over topics are brought up and dropped on the overview and on the board', async ({ page, browser }) => {
     await signInAs(page, 'organizer')
     await page.goto('/organize')
     // No other test has events within a year of these.
@@ -107,11 +108,23 @@ test.describe('with JavaScript', () => {
     const last = await aMeeting(`Last ${newId().slice(-6)}`, on('2150-01-01'))
     const next = await aMeeting(`Next ${newId().slice(-6)}`, on('2150-02-01'))
     const proposals = ['Tea', 'Naps'].map((title) => ({ type: 'propose', title }))
-    for (const command of [...proposals, { type: 'set-phase', phase: 'closed' }]) {
+    const send = async (boardId: string, command: object) => {
       const request = { data: { id: newId(), ...command }, headers: { origin: new URL(page.url()).origin } }
-      await expect(await page.request.post(`/api/boards/${last.id}/commands`, request)).toBeOK()
+      await expect(await page.request.post(`/api/boards/${boardId}/commands`, request)).toBeOK()
     }
+    for (const command of [...proposals, { type: 'set-phase', phase: 'closed' }]) await send(last.id, command)
     const button = (name: string) => page.getByRole('button', { name, exact: true })
+
+    await test.step('without JavaScript, each drop can be undone, even the last topic’s', async () => {
+      const storageState = await page.context().storageState()
+      const plain = await (await browser.newContext({ javaScriptEnabled: false, storageState })).newPage()
+      await plain.goto(`/organize/events/${next.id}`)
+      for (const name of ['Drop: Tea', 'Drop: Naps', 'Undo: Tea', 'Undo: Naps'])
+        await plain.getByRole('button', { name }).click()
+      await expect(plain.getByRole('heading', { name: '2 topics left over' })).toBeVisible()
+      await expect(plain.getByRole('button', { name: /^Drop: / })).toHaveCount(2)
+      await plain.context().close()
+    })
 
     await page.goto(`/organize/events/${next.id}`)
     await button('Drop: Naps').dblclick()
@@ -126,6 +139,16 @@ test.describe('with JavaScript', () => {
     await expect(button('Bring back Naps')).toBeVisible()
 
     await button('Drop: Naps').click()
+    await expect(button('Undo: Naps')).toBeVisible()
+
+    await test.step('reopening the board reloads the list', async () => {
+      await send(next.id, { type: 'set-phase', phase: 'closed' })
+      await expect(button('Undo: Naps')).toBeHidden()
+      const reloaded = page.waitForResponse(`**${paths.api.boardEarlier(next.id)}`)
+      await send(next.id, { type: 'reopen' })
+      expect((await (await reloaded).json()).waiting).toEqual([])
+    })
+
     await button('Undo: Naps').click()
     await expect(button('Bring back Naps')).toBeVisible()
   })

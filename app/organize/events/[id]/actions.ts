@@ -4,6 +4,7 @@ import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm, stayOnPage } from '#app/_shared/run-form'
+import type { LeftOverState } from '#components/events/overview/left-over-topics.tsx'
 import type { FormState } from '#components/ui/form/form-state.ts'
 import { changeLeftOverTopic } from '#domains/board/commands-left-over'
 import { leftOverChange } from '#domains/board/model/schema'
@@ -48,15 +49,19 @@ export async function remove(_before: FormState, form: FormData): Promise<FormSt
   })
 }
 
-/** Brings up or drops a left-over topic, or undoes the drop. The form's values say what was last done. */
-export async function changeLeftOver(before: FormState, form: FormData): Promise<FormState> {
+/** Brings up or drops a left-over topic, or undoes the drop. */
+export async function changeLeftOver(before: LeftOverState, form: FormData): Promise<LeftOverState> {
+  const sent = before?.sent ?? {}
   const state = await runForm(form, leftOverChange.extend({ id }), {
     command: (actor, { id, ...change }) => changeLeftOverTopic(actor, id, change),
-    done: (_change, _done, values) => ({ ...stayOnPage(), values }),
+    done: ({ fromTopicId }, _done, values): LeftOverState => ({
+      ...stayOnPage(),
+      sent: { ...sent, [fromTopicId]: values },
+    }),
   })
   if (!state.failure) return state
 
   // Someone else may have changed the list.
   refresh()
-  return { failure: state.failure, values: before?.values ?? {} }
+  return { ...state, sent }
 }
