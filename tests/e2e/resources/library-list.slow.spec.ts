@@ -201,6 +201,10 @@ for (const javaScriptEnabled of [true, false])
     await expect(bar).toBeHidden()
 
     await all(26).check()
+    // Without JavaScript, a row's box couldn't take it out of “all”.
+    await expect(page.getByRole('checkbox', { name: 'Select Kettle 2', exact: true })).toBeVisible({
+      visible: javaScriptEnabled,
+    })
     await bar.getByText('Add tag').click()
     if (javaScriptEnabled) await expect(bar.getByRole('textbox', { name: 'Tags' })).toBeFocused()
     await bar.getByRole('textbox', { name: 'Tags' }).fill(`${tag}-tea`)
