@@ -4,8 +4,8 @@ import {
   formatFileAndLine,
   formatItemCount,
   itemKinds,
+  itemOutcomeLabel,
   maxListedRows,
-  outcomeLabels,
   type Report,
   type ReportItem,
 } from '#domains/import/view'
@@ -154,7 +154,7 @@ export function SkippedItemsAndWarnings({ report: { items, counts, problems, set
         .map((outcome) => (
           <CollapsibleList
             key={outcome}
-            title={outcomeLabels()[outcome]}
+            title={itemOutcomeLabel(outcome)}
             count={counts[outcome]}
             open={outcome === 'unusable' && sets.length === 0}
           >

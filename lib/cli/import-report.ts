@@ -1,4 +1,4 @@
-import { type Disagreement, outcomes } from '#domains/import/planned-item-types'
+import { type Disagreement, type Outcome, outcomes } from '#domains/import/planned-item-types'
 import type { ImportOptions } from '#domains/import/schema'
 import {
   columnKinds,
@@ -8,6 +8,7 @@ import {
   formatItemCount,
   formatPeopleCount,
   itemKinds,
+  itemOutcomeLabel,
   maxListedRows,
   outcomeLabels,
   type Report,
@@ -83,9 +84,10 @@ function formatRemark({ message, count, others = [], ...origin }: Report['proble
 
 export function formatImportReport(report: Report, options: ImportOptions, usesSite: boolean): string {
   const isPeople = report.items.length === 0
+  const labelOf = (outcome: Outcome) => (isPeople ? outcomeLabels()[outcome] : itemOutcomeLabel(outcome))
   const lines = [
     ...(isPeople ? formatPeopleReport(report) : formatImportedItems(report, options)),
-    ...(usesSite ? outcomes.map((outcome) => `${outcomeLabels()[outcome]}: ${report.counts[outcome]}`) : []),
+    ...(usesSite ? outcomes.map((outcome) => `${labelOf(outcome)}: ${report.counts[outcome]}`) : []),
     options.dryRun ? 'This was a dry run. Nothing was changed.' : formatImportSummary(report, options, isPeople),
   ]
   // Removes control characters, so that an imported file cannot send escape sequences to the terminal.

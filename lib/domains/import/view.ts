@@ -119,6 +119,11 @@ export const outcomeLabels = perLanguage(
   }),
 )
 
+/** An item that was imported before is skipped, although it may have been deleted since. */
+export function itemOutcomeLabel(outcome: Outcome): string {
+  return outcome === 'known' ? t('Already here, or imported before') : outcomeLabels()[outcome]
+}
+
 /** The most entries that a report lists: rows per outcome, items per kind and outcome, and files. */
 export const maxListedRows = 500
 

@@ -3,8 +3,10 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { ImportSummary } from '#components/import/import-summary.tsx'
+import { SkippedItemsAndWarnings } from '#components/import/new-and-skipped-item-lists.tsx'
 import { importFile } from '#domains/import/run/commands'
 import { formatImportReport } from '#lib/cli/import-report'
+import { db } from '#lib/db/client'
 import { valued } from '#tests/support/community/factories'
 
 it.each([
@@ -19,4 +21,16 @@ it.each([
   expect(onPage).toContain('We didn’t send any email.')
   expect(inTerminal).toContain('No email was sent.')
   expect([onPage, inTerminal].map((text) => text.includes('corrected calendar invites'))).toEqual([isNamed, isNamed])
+})
+
+it('doesn’t claim that an entry is here when it was deleted since its import', async () => {
+  const file = { name: 'links.json', bytes: Buffer.from('[{"title":"Kettles","url":"https://example.org/kettles"}]') }
+  valued(await importFile(null, file, { publicLinks: true }))
+  expect(await db().resource.deleteMany()).toEqual({ count: 1 })
+
+  const report = valued(await importFile(null, file, { publicLinks: true, dryRun: true }))
+
+  const onPage = renderToStaticMarkup(createElement(SkippedItemsAndWarnings, { report }))
+  expect(onPage).toContain('Already here, or imported before: 1')
+  expect(formatImportReport(report, {}, true)).toContain('Already here, or imported before: 1')
 })
