@@ -5,6 +5,8 @@ import type pg from 'pg'
 import { resetFutureJobTimes, unlockJobsOfWorkers } from '#lib/db/job-queue-sql'
 import { log } from '#lib/log'
 import type { LivenessLocks } from './dead-worker-detection.ts'
+import { FetchTurns } from './fetch-turns.ts'
+import { workerCount } from './lanes.ts'
 
 /** One run of graphile-worker. It ends when stopped, or when it loses the database. */
 export type WorkerRun = {
@@ -17,8 +19,10 @@ export type WorkerRun = {
   unlockJobs(): Promise<number>
 }
 
-const logger = new Logger(() => (level, message) => {
-  if (level === 'error' || level === 'warning') log().warn({ worker: true }, message)
+const logger = new Logger(() => (level, message, details) => {
+  // It advises a connection for each worker, but ours fetch in turn, and their jobs use another pool.
+  const isAboutPoolSize = details?.concurrency !== undefined
+  if (level === 'error' || (level === 'warning' && !isAboutPoolSize)) log().warn({ worker: true }, message)
   else log().debug({ worker: true }, message)
 })
 
@@ -48,7 +52,7 @@ export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, t
   }
   events.on('pool:create', ({ workerPool }) => hold(workerPool.id))
   events.on('worker:create', ({ worker }) => hold(worker.workerId))
-  const fetchesDone = trackJobFetches(events)
+  const turns = new FetchTurns(events)
   const { promise: idle, resolve: markIdle } = Promise.withResolvers<void>()
   events.on('pool:gracefulShutdown:complete', () => markIdle())
   events.on('pool:gracefulShutdown:error', () => markIdle())
@@ -58,10 +62,12 @@ export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, t
   events.on('pool:gracefulShutdown', () => markBroken())
   events.on('pool:listen:error', () => markBroken())
   events.on('worker:getJob:error', () => markBroken())
+  void broken.then(() => turns.end())
   await resetFutureJobTimes(pool)
   const runner = await run({
     pgPool: pool,
-    concurrency: 4,
+    concurrency: workerCount,
+    forbiddenFlags: () => turns.take(),
     pollInterval: 2_000,
     noHandleSignals: true,
     taskList,
@@ -79,7 +85,7 @@ export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, t
   await locks.held()
   return {
     broken,
-    fetchesDone,
+    fetchesDone: () => turns.allDone(),
     stop: async () => {
       // The error is ignored, because `runner.stop()` rejects if the runner has already stopped.
       const stopped = runner.stop().catch(() => undefined)
@@ -87,32 +93,12 @@ export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, t
       await Promise.race([stopped.then(() => ended), late])
     },
     unlockJobs: async () => {
-      await fetchesDone()
+      await turns.allDone()
       const unlocked = await unlockJobsOfWorkers(pool, ids)
       await locks.drop(ids)
       return unlocked
     },
   }
-}
-
-/**
- * Returns a function that waits until no worker is fetching a job from the database. A fetch that began before shutdown
- * can still lock a job, so jobs must not be unlocked for the next worker until all fetches have ended.
- */
-function trackJobFetches(events: WorkerEvents): () => Promise<void> {
-  let activeFetches = 0
-  const waiting: (() => void)[] = []
-  const onFetchEnd = () => {
-    activeFetches -= 1
-    if (activeFetches === 0) for (const resolve of waiting.splice(0)) resolve()
-  }
-  events.on('worker:getJob:start', () => {
-    activeFetches += 1
-  })
-  events.on('job:start', onFetchEnd)
-  events.on('worker:getJob:empty', onFetchEnd)
-  events.on('worker:getJob:error', onFetchEnd)
-  return () => new Promise((resolve) => void (activeFetches === 0 ? resolve() : waiting.push(resolve)))
 }
 
 /** Calls `onSetBack` when the machine's clock goes back by more than a minute. Returns the function that stops watching. */

@@ -1,5 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { makeRetriesDue } from '#lib/db/job-queue-sql'
+import { lanesOf } from './lanes.ts'
 
 /** The tasks and their payloads. lib/domains/wire.ts registers the function for each. */
 export type Tasks = {
@@ -61,27 +62,39 @@ export type TaskName = keyof Tasks
 
 const defaultMaxAttempts = 12
 
-/** The priority of bulk jobs; all others have 0 and run first. */
-const bulkPriority = 10
+/** Jobs with a lower number run first. */
+const priorities = { urgent: -10, usual: 0, bulk: 10 }
+
+type JobOptions = {
+  /** Replaces a waiting job with the same key. */
+  key?: string
+  /** The earliest start. */
+  runAt?: Date
+  maxAttempts?: number
+  /** Keeps the start time of the job that it replaces. */
+  keepsTime?: boolean
+  /** Runs before all others, because someone is waiting for it. */
+  urgent?: boolean
+  /** The webhook that the job sends to. */
+  webhookId?: string
+}
 
 /**
  * Enqueues a job in the transaction of the change that causes it (rule 3 in docs/architecture.md), so that the job runs
  * after the commit or not at all.
- * @param options.key - replaces a waiting job with the same key
- * @param options.runAt - earliest start
- * @param options.keepsTime - keeps the start time of the job that it replaces
  */
 export async function enqueueJob<T extends TaskName>(
   tx: Tx,
   task: T,
   payload: Tasks[T],
-  options: { key?: string; runAt?: Date; maxAttempts?: number; keepsTime?: boolean } = {},
+  options: JobOptions = {},
 ): Promise<void> {
   const { key = null, runAt = null, maxAttempts = defaultMaxAttempts, keepsTime = false } = options
+  const priority = options.urgent ? priorities.urgent : priorities.usual
   await tx.$executeRaw`
     SELECT graphile_worker.add_job(${task}, payload := ${JSON.stringify(payload)}::json, job_key := ${key}::text,
-      run_at := ${runAt}::timestamptz, max_attempts := ${maxAttempts}::int,
-      job_key_mode := ${keepsTime ? 'preserve_run_at' : 'replace'}::text)`
+      run_at := ${runAt}::timestamptz, max_attempts := ${maxAttempts}::int, priority := ${priority}::int,
+      flags := ${lanesOf(task, options)}::text[], job_key_mode := ${keepsTime ? 'preserve_run_at' : 'replace'}::text)`
 }
 
 /** Like `enqueueJob`, in one statement. Replaces waiting jobs with the same keys. `bulk` jobs run after all others. */
@@ -94,10 +107,11 @@ export async function enqueueJobs<T extends TaskName>(
   if (jobs.length === 0) return
   const payloads = jobs.map(({ payload }) => JSON.stringify(payload))
   const keys = jobs.map(({ key }) => key)
-  const priority = bulk ? bulkPriority : 0
+  const priority = bulk ? priorities.bulk : priorities.usual
   await tx.$executeRaw`
     SELECT count(*) FROM graphile_worker.add_jobs(ARRAY(
-      SELECT (${task}, j.payload::json, NULL, NULL, ${defaultMaxAttempts}, j.key, ${priority}::int, NULL)::graphile_worker.job_spec
+      SELECT (${task}, j.payload::json, NULL, NULL, ${defaultMaxAttempts}, j.key, ${priority}::int,
+              ${lanesOf(task, { bulk })}::text[])::graphile_worker.job_spec
         FROM unnest(${payloads}::text[], ${keys}::text[]) AS j(payload, key)))`
 }
 

@@ -5,6 +5,7 @@ import { enqueueJob, enqueueJobs } from '#lib/jobs/queue'
 import { hourMs } from '#lib/time/lengths'
 import type { MailKind, MailPayloads } from './payload-and-template-types.ts'
 import { maxMailsPerHour } from './rules-hourly-limit.ts'
+import { hasMailTrait } from './rules-kind-traits.ts'
 
 /** The hourly limits per email address. Each is counted separately. */
 export type MailLimit =
@@ -33,7 +34,8 @@ export async function enqueueMail<K extends MailKind>(
   })
 
   // Queue a job even for a dropped email, or a faster response would reveal the drop. The worker skips such emails.
-  await enqueueJob(tx, 'send-mail', { mailId: id }, { key: `mail:${id}`, ...(waits && next && { runAt: next }) })
+  const options = { key: `mail:${id}`, urgent: hasMailTrait(kind, 'requested'), ...(waits && next && { runAt: next }) }
+  await enqueueJob(tx, 'send-mail', { mailId: id }, options)
 
   return { id, dropped }
 }
@@ -46,7 +48,7 @@ const noneYet = { count: 0, next: null }
 /** An email without an hourly limit. */
 export type UnlimitedMail = { [K in MailKind]: { kind: K; to: string; payload: MailPayloads[K] } }[MailKind]
 
-/** Like `enqueueMail`. `bulk` lowers the priority, so that sign-in emails do not wait behind announcements. */
+/** Like `enqueueMail`. `bulk` emails leave after all others, and never take every connection. */
 export async function enqueueMails(
   tx: Tx,
   mails: readonly UnlimitedMail[],

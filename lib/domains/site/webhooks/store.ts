@@ -46,8 +46,12 @@ export async function addDeliveries(tx: Tx, message: Message, formats: readonly 
   for (const { id: webhookId } of wanted) {
     const id = newId()
     const made = await tx.webhookDelivery.createMany({ data: [{ id, webhookId, ...message }], skipDuplicates: true })
-    if (made.count === 1) await enqueueJob(tx, 'send-webhook', { deliveryId: id }, { key: `webhook:${id}` })
+    if (made.count === 1) await enqueueDelivery(tx, id, { webhookId })
   }
+}
+
+function enqueueDelivery(tx: Tx, id: string, options: { webhookId: string; runAt?: Date }): Promise<void> {
+  return enqueueJob(tx, 'send-webhook', { deliveryId: id }, { key: `webhook:${id}`, ...options })
 }
 
 /** Saves a delivery for one webhook, without enqueuing a job. Returns its id; null if there is no such webhook. */
@@ -113,16 +117,20 @@ export async function pauseWebhook(id: string, pausedUntil: Date): Promise<void>
 /** If a delivery's webhook is paused, reschedules its job for the end of the pause. Returns whether it did. */
 export async function postponeDelivery(id: string): Promise<boolean> {
   const where = { deliveries: { some: { id } }, pausedUntil: { gt: new Date() } }
-  const runAt = (await db().webhook.findFirst({ where }))?.pausedUntil
-  if (runAt) await enqueueJob(db(), 'send-webhook', { deliveryId: id }, { key: `webhook:${id}`, runAt })
-  return Boolean(runAt)
+  const webhook = await db().webhook.findFirst({ where })
+  if (!webhook?.pausedUntil) return false
+
+  await enqueueDelivery(db(), id, { webhookId: webhook.id, runAt: webhook.pausedUntil })
+  return true
 }
 
 /** Queues a failed message again. Returns false if it had not failed. */
 export async function retryDelivery(tx: Tx, id: string): Promise<boolean> {
   const where = { id, failedAt: { not: null } }
-  if ((await tx.webhookDelivery.updateMany({ where, data: { failedAt: null, tries: 0 } })).count === 0) return false
-  await enqueueJob(tx, 'send-webhook', { deliveryId: id }, { key: `webhook:${id}` })
+  const [delivery] = await tx.webhookDelivery.updateManyAndReturn({ where, data: { failedAt: null, tries: 0 } })
+  if (!delivery) return false
+
+  await enqueueDelivery(tx, id, { webhookId: delivery.webhookId })
   return true
 }
 
