@@ -91,6 +91,17 @@ export type FeedEvent = Omit<CalendarEvent, 'url'> & { url: string | null; tenta
 /** How often calendar apps should poll the feed, in seconds. Many poll less often. */
 const refreshSeconds = hourSeconds
 
+/** A calendar needs at least one component (RFC 5545, 3.6). The library writes a zone only as the whole calendar's. */
+const utcZone = `BEGIN:VTIMEZONE
+TZID:UTC
+BEGIN:STANDARD
+DTSTART:19700101T000000
+TZOFFSETFROM:+0000
+TZOFFSETTO:+0000
+END:STANDARD
+END:VTIMEZONE
+`.replaceAll('\n', '\r\n')
+
 /**
  * Builds an iCalendar feed titled `name`. It contains no current time, so it changes only when an event does. No entry
  * is marked private, since Google Calendar shows such entries of a feed as "Busy", even to its subscriber.
@@ -108,5 +119,7 @@ export function toCalendarFeed(name: string, events: readonly FeedEvent[], organ
           : ICalEventStatus.CONFIRMED,
       organizer,
     })
-  return withFinalCrlf(calendar.toString())
+
+  const text = withFinalCrlf(calendar.toString())
+  return events.length > 0 ? text : text.replace(/END:VCALENDAR\r\n$/, `${utcZone}$&`)
 }

@@ -60,3 +60,12 @@ it('subscribes personal and work accounts of Outlook, without a plus sign for a 
   const rest = '/calendar/0/addfromweb?url=https%3A%2F%2Fexample.org%2Fcalendar.ics&name=C%2B%2B%20Club'
   expect([outlook, microsoft365]).toEqual([`https://outlook.live.com${rest}`, `https://outlook.office.com${rest}`])
 })
+
+it('has a component even without events, and leaves the reader’s time zone alone', () => {
+  const componentsOf = (text: string) => new ICAL.Component(ICAL.parse(text)).getAllSubcomponents()
+  const empty = toCalendarFeed('Tea', [], organizer)
+
+  expect(componentsOf(empty).map((zone) => new ICAL.Timezone(zone).tzid)).toEqual(['UTC'])
+  expect(empty).not.toContain('X-WR-TIMEZONE')
+  expect(componentsOf(toCalendarFeed('Tea', [event], organizer)).map(({ name }) => name)).toEqual(['vevent'])
+})
