@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import {
   convertWebhookBody,
   deliveryOutcomeOf,
+  deliveryUrlOf,
   describeDeliveryError,
   retryAfterDate,
   webhookBody,
@@ -106,4 +107,17 @@ it('can be verified as the specification says', async () => {
 it('keeps a chat from making a link of a title', () => {
   const { text, content } = JSON.parse(webhookBody('event.published', '', {}, '[Sign in](https://example.org)'))
   expect([text, content]).toEqual(Array(2).fill('[Sign in]\u200B(https://example.org)'))
+})
+
+it('asks Discord for the version that counts pauses in seconds, and leaves other addresses alone', () => {
+  const path = 'webhooks/123456789012345678/a-token?thread_id=7'
+  for (const format of ['slack', 'standard'] as const)
+    expect(deliveryUrlOf(`https://discord.com/api/${path}`, format)).toBe(`https://discord.com/api/v10/${path}`)
+
+  for (const [address, format] of [
+    [`https://discord.com/api/v9/${path}`, 'slack'],
+    [`https://program.example.org/api/${path}`, 'standard'],
+    ['https://chat.example.org/api/webhooks/7/a-token', 'slack'],
+  ] as const)
+    expect(deliveryUrlOf(address, format)).toBe(address)
 })

@@ -16,6 +16,7 @@ import { t } from '#lib/translation/t'
 import {
   convertWebhookBody,
   deliveryOutcomeOf,
+  deliveryUrlOf,
   describeDeliveryError,
   isAllowedHost,
   notPublicReason,
@@ -108,7 +109,8 @@ async function attemptDelivery(deliveryId: string, last: boolean): Promise<void>
       lastError: inLanguage('en-US', notSentInLocalMode),
     })
 
-  const { webhookId, messageId, url, tries } = message
+  const { webhookId, messageId, tries } = message
+  const url = deliveryUrlOf(message.url, message.format)
   const body = convertWebhookBody(message.body, message.format)
   const headers = {
     'content-type': 'application/json',

@@ -66,6 +66,16 @@ export function deliveryOutcomeOf({ status, text }: { status: number; text: stri
   }
 }
 
+/** Where a message is sent. Discord's addresses name no version of its API, and the default one counts pauses in milliseconds. */
+export function deliveryUrlOf(address: string, format: WebhookFormat): string {
+  const url = new URL(address)
+  const mayBeDiscord = format === 'slack' || /(?:^|\.)discord(?:app)?\.com$/.test(url.hostname)
+  if (!mayBeDiscord) return address
+
+  url.pathname = url.pathname.replace(/^\/api(?=\/webhooks\/\d{17,20}\/)/, '/api/v10')
+  return url.href
+}
+
 /** The longest pause that a Retry-After header can cause, in ms. */
 const maxPauseMs = dayMs
 
