@@ -80,11 +80,17 @@ export const extraFileKinds: Readonly<Partial<Record<Domain, Readonly<Record<str
  * and file names give the kind as usual.
  */
 export const layerFolders: Readonly<Partial<Record<Domain, Readonly<Record<string, FileKind>>>>> = {
+  // A folder for each step of a command, in the order of `folderOrders`.
   board: {
-    ...all('pure', 'model rules evolve decide view'),
+    model: 'pure', // the board's types, its events, the schema of commands, refusal codes
+    rules: 'pure', // whether a command is allowed now
+    evolve: 'pure', // applies an event to a board; undo
+    decide: 'pure', // turns a command into events
+    view: 'pure', // what each kind of viewer sees; patches; the browser's optimistic view
     store: 'store',
-    context: 'queries',
-    ...all('inner', 'write live'),
+    context: 'queries', // who a request claims to be; the server's time
+    write: 'inner', // one queue per board: batch, lock, decide, save
+    live: 'inner', // sends a board to its readers, one stream each
   },
 }
 
@@ -93,10 +99,34 @@ const inOrder = (names: string): string[] => names.split(/\s+/)
 /** The folders of a domain in order: each may import only those before it, types included. `.` is the loose files. */
 export const folderOrders: Readonly<Partial<Record<Domain, readonly string[]>>> = {
   people: inOrder('person subscriptions manage offers account .'),
-  events: inOrder(
-    `. recurrence pictures attendance meeting-links calendar venue mail-parts seats-and-waitlist lists roles feedback
-     invitations messages reminders notes-recipients regulars changes series breaks rsvp guests check-in edit pages`,
-  ),
+  // Its subjects share two tables and one lock, so they are one domain.
+  events: [
+    '.', // the event's row, settings, rules and policy; a guest's state and name
+    'recurrence', // a series' row and dates
+    'pictures', // covers
+    'attendance', // who came
+    'meeting-links', // the link to the call
+    'calendar',
+    'venue', // directions
+    'mail-parts', // what emails share
+    'seats-and-waitlist', // the lock, seating, offers of a seat, approval
+    'lists', // reading events with their counts
+    'roles', // moderators, speakers, organizers
+    'feedback', // ratings
+    'invitations',
+    'messages',
+    'reminders',
+    'notes-recipients', // who gets an event's notes by email, and when
+    'regulars', // a seat every time
+    'changes', // changing events
+    'series', // changing series
+    'breaks', // breaks and quiet series
+    'rsvp', // what guests do; it comes late because its emails describe changes, while `changes` needs only seats
+    'guests', // managing guests
+    'check-in',
+    'edit', // the event form
+    'pages', // queries of pages, and API descriptions
+  ],
   resources: inOrder('library mentions tags . link-check suggestions'),
   board: [...Object.keys(layerFolders.board ?? {}), '.'],
   notes: inOrder('text topics . emails editing action-items highlights feedback'),

@@ -10,6 +10,8 @@ import { addNameAs, confirmSeat, expectSeatSaved, guestWords } from '#tests/supp
 import type { Clock } from '#tests/support/sites/clock'
 import { unfold } from '#tests/support/sites/site'
 
+// An online evening of a new community. The test keeps its own count of people and votes, and compares it with the numbers
+// on screen (tally.ts). It moves its site's clock, so it needs libfaketime.
 // Guests know only the site's address. From there they follow emails and visible buttons, and never reload a page.
 
 const daysBefore = (days: number) => new Date(+tonight('18:10') - days * 86_400_000)

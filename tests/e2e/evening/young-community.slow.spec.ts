@@ -10,6 +10,8 @@ import { youngReadme } from '#tests/e2e/support/young-community'
 import { joinBoardAs } from '#tests/support/browser/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
 
+// A community's first weeks. Its pages are emptier than the sample's, like those of most real sites.
+
 const sectionOf = (page: Page, name: string) => page.locator('section', { has: page.getByRole('heading', { name }) })
 
 async function checkLooks(page: Page, name: string) {

@@ -4,6 +4,9 @@ import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { ModelRun } from './model-run.ts'
 
 // A typed text is in exactly one place: its field, the outbox, the server, or Not saved.
+// This renders the real board against the real rules. Seeded runs type in every kind of field, send, lose requests and
+// answers, reload, open tabs and end the session, while a moderator changes phases, removes topics and starts over. Each
+// word must end up saved once where it was meant, or shown to its author.
 
 beforeAll(async () => {
   // The board loads these on demand, which fake timers can't wait for.
