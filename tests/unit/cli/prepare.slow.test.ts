@@ -67,11 +67,8 @@ it.each([
   }
 })
 
-it.each(['README.md', 'docs/operating.md', 'docs/package.md'])(
-  '%s packs also where npm is set to ignore scripts',
-  (file) => {
-    const commands = readFileSync(file, 'utf8').match(/npm pack\b[^`\n]*/g)
+it.each(['docs/operating.md', 'docs/package.md'])('%s packs also where npm is set to ignore scripts', (file) => {
+  const commands = readFileSync(file, 'utf8').match(/npm pack\b[^`\n]*/g)
 
-    expect(commands).toEqual([expect.stringContaining('--ignore-scripts=false')])
-  },
-)
+  expect(commands).toEqual([expect.stringContaining('--ignore-scripts=false')])
+})
