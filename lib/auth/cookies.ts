@@ -1,3 +1,4 @@
+import { parseCookie } from 'cookie'
 import { env } from '#lib/env'
 
 const isHttpsSite = () => env().siteUrl.startsWith('https:')
@@ -14,16 +15,12 @@ export function setCookie(name: string, value: string, maxAge: number): string {
   return `${cookieName(name)}=${encodeURIComponent(value)}; ${flags}`
 }
 
+/** The first cookie of this name. Null if its encoding is broken, where the library would return it undecoded. */
 export function readCookie(header: string | null, name: string): string | null {
-  const wanted = `${cookieName(name)}=`
-  for (const part of (header ?? '').split(';')) {
-    const text = part.trim()
-    if (!text.startsWith(wanted)) continue
-    try {
-      return decodeURIComponent(text.slice(wanted.length))
-    } catch {
-      return null
-    }
+  const encoded = parseCookie(header ?? '', { decode: String })[cookieName(name)]
+  try {
+    return encoded === undefined ? null : decodeURIComponent(encoded)
+  } catch {
+    return null
   }
-  return null
 }

@@ -1,3 +1,4 @@
+import { parseCookie } from 'cookie'
 import { cookieName, setCookie } from '#lib/auth/cookies'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { signOut } from './commands.ts'
@@ -10,11 +11,9 @@ export async function forgetBrowser(cookies: string | null): Promise<string[]> {
   await signOut(await actorOfCookieHeader(cookies))
 
   const prefix = cookieName('')
-  const atEvents = (cookies ?? '')
-    .split(';')
-    .map((cookie) => cookie.trim())
-    .filter((cookie) => cookie.startsWith(prefix))
-    .flatMap((cookie) => /^(?:guest|rsvp|seat)-[0-9a-f-]{36}(?==)/.exec(cookie.slice(prefix.length)) ?? [])
+  const atEvents = Object.keys(parseCookie(cookies ?? ''))
+    .flatMap((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : []))
+    .filter((name) => /^(?:guest|rsvp|seat)-[0-9a-f-]{36}$/.test(name))
 
   // A seat's anonymous texts and the drafts of forms belong to the browser's id.
   return ['session', 'browser', ...atEvents].map((name) => setCookie(name, '', 0))

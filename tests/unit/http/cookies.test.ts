@@ -30,6 +30,16 @@ it.each([null, '', 'quorum-test0000-session', 'xquorum-test0000-session=1', 'quo
   (header) => expect(readCookie(header, 'session')).toBeNull(),
 )
 
+it.each([
+  ['first', 'first'],
+  ['', ''],
+  ['%E0%A4%A', null],
+  ['%2541+"b"=', '%41+"b"='],
+])('reads only the first of two cookies with one name, %j, and decodes it once', (first, value) => {
+  const name = cookieName('session')
+  expect(readCookie(`bare; other=%; ${name}=${first};${name}=second`, 'session')).toBe(value)
+})
+
 it('identifies browsers by a value that is stored only as a hash', () => {
   const fresh = identifyBrowser(null)
   expect(fresh.cookie).toMatch(/Max-Age=31536000/)
