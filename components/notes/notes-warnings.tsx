@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import type { FormValues } from '#components/ui/form/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
-import { isolateBidi } from '#domains/mail/render-html-and-text'
 import type { BoardPrivacyInfo } from '#domains/notes/board-privacy'
 import { namesIn, wholeNamesIn } from '#domains/notes/text/rules-find-person-names'
 import { findPrivateDetails } from '#domains/notes/text/rules-find-private-details'
+import { isolateBidi } from '#lib/text/unicode'
 import { joinWithAnd } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
 

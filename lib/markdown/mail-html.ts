@@ -1,11 +1,12 @@
-import type { ElementContent, Root, RootContent } from 'hast'
-import { escapeHtml } from '#lib/text/html'
+import type { Element, ElementContent, Root, RootContent } from 'hast'
+import { toHtml } from 'hast-util-to-html'
 import { withDirections } from './direction.ts'
 import { withTranslatedFootnotes } from './footnotes.ts'
 import { absoluteUrl } from './links.ts'
 
 const mono = "font-family:ui-monospace,Menlo,Consolas,'Courier New',monospace"
 const heading = (size: number) => `margin:8px 0;font-size:${size}px;line-height:${size + 8}px;font-weight:700`
+const list = (padding: string) => `margin:0 0 16px;padding:${padding}`
 const cell = 'padding:4px 12px 4px 0;text-align:left;vertical-align:top'
 
 /** The allowed elements and their styles. Styles are inline, because many email programs drop stylesheets. */
@@ -17,8 +18,8 @@ const styles: Readonly<Record<string, string>> = {
   h4: heading(16),
   h5: heading(16),
   h6: heading(16),
-  ul: 'margin:0 0 16px;padding:0 0 0 24px',
-  ol: 'margin:0 0 16px;padding:0 0 0 24px',
+  ul: list('0 0 0 24px'),
+  ol: list('0 0 0 24px'),
   li: 'margin:0 0 4px',
   blockquote: 'margin:0 0 16px;padding:0 0 0 12px;border-left:3px solid #8fb0ff',
   pre: `margin:0 0 16px;white-space:pre-wrap;font-size:14px;${mono}`,
@@ -34,34 +35,35 @@ const styles: Readonly<Record<string, string>> = {
   del: '',
   sup: '',
   sub: '',
+  br: '',
+  hr: '',
 }
 
 /** Converts sanitized Markdown to HTML for emails. Escapes text, and drops tags and attributes that aren't allowed. */
 export function toMailHtml(tree: Root, siteUrl: string, linkColor = '#1b47bb'): string {
-  return withDirections(withTranslatedFootnotes(tree))
-    .children.map((node) => nodeToMailHtml(node, siteUrl, linkColor))
-    .join('')
+  const { children } = withDirections(withTranslatedFootnotes(tree))
+  const nodes = children.flatMap((node) => toMailNodes(node, siteUrl, linkColor))
+  return toHtml(nodes, { characterReferences: { useNamedReferences: true } })
 }
 
-function nodeToMailHtml(node: RootContent | ElementContent, siteUrl: string, linkColor: string): string {
-  if (node.type === 'text') return escapeHtml(node.value)
-  if (node.type !== 'element' || 'dataFootnoteBackref' in node.properties) return ''
-  const { tagName, children, properties } = node
-  if (tagName === 'br' || tagName === 'hr') return `<${tagName}>`
+function toMailNodes(node: RootContent, siteUrl: string, linkColor: string): ElementContent[] {
+  if (node.type === 'text') return [node]
+  if (node.type !== 'element' || 'dataFootnoteBackref' in node.properties) return []
+
+  const { tagName, properties } = node
   // Pictures become links, because Outlook can't show WebP.
-  const inner =
-    tagName === 'img'
-      ? escapeHtml(String(properties.alt))
-      : children.map((child) => nodeToMailHtml(child, siteUrl, linkColor)).join('')
-  const url = absoluteUrl(properties.href ?? properties.src, siteUrl)
-  if (url)
-    return `<a class="link" href="${escapeHtml(url)}" style="color:${linkColor};text-decoration:underline">${inner}</a>`
-  if (!Object.hasOwn(styles, tagName)) return inner
-  const { start, value, dir } = properties
+  const content: ElementContent[] =
+    tagName === 'img' ? [{ type: 'text', value: String(properties.alt) }] : node.children
+  const children = content.flatMap((child) => toMailNodes(child, siteUrl, linkColor))
+
+  const href = absoluteUrl(properties.href ?? properties.src, siteUrl)
+  const style = `color:${linkColor};text-decoration:underline`
+  if (href) return [{ ...node, tagName: 'a', properties: { className: ['link'], href, style }, children }]
+  return Object.hasOwn(styles, tagName) ? [{ ...node, properties: mailPropertiesOf(node), children }] : children
+}
+
+function mailPropertiesOf({ tagName, properties: { start, value, dir } }: Element): Element['properties'] {
   // Mail programs lack logical properties, and the bullets of a list with directions can be on either side.
-  const style = dir ? styles[tagName]?.replace('padding:0 0 0 24px', 'padding:0 24px') : styles[tagName]
-  const attributes = Object.entries({ start, value, dir, style })
-    .filter(([, value]) => value !== undefined && value !== '')
-    .map(([name, value]) => ` ${name}="${escapeHtml(String(value))}"`)
-  return `<${tagName}${attributes.join('')}>${inner}</${tagName}>`
+  const style = dir && /^[ou]l$/.test(tagName) ? list('0 24px') : styles[tagName]
+  return { start, value, dir, style: style || undefined }
 }

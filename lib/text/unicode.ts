@@ -107,3 +107,8 @@ export function leadingUrlOf(run: string): string {
     end--
   return address.slice(0, end)
 }
+
+/** Wraps a title or name in Unicode isolates, so that right-to-left text does not reorder the words around it. */
+export function isolateBidi(text: string): string {
+  return hasRightToLeft(text) ? `\u2068${text}\u2069` : text
+}

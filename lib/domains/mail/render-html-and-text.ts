@@ -9,10 +9,12 @@ import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { withoutPictures } from '#lib/markdown/without-pictures'
 import { escapeHtml } from '#lib/text/html'
-import { directionOf, hasRightToLeft } from '#lib/text/unicode'
+import { directionOf, isolateBidi } from '#lib/text/unicode'
 import { withColon, withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
 import type { MailPicture, RenderedMail } from './payload-and-template-types.ts'
+
+export { isolateBidi }
 
 /** A link with a label. Bare URLs are not shown in HTML, since long ones make phones scroll sideways. */
 export type MailLink = { label: string; url: string }
@@ -59,11 +61,6 @@ export type MailSender = {
 }
 
 export const organizerFooter = () => t('You got this email because you’re an organizer.')
-
-/** Wraps a title or name in Unicode isolates, so that right-to-left text does not reorder the words around it. */
-export function isolateBidi(text: string): string {
-  return hasRightToLeft(text) ? `\u2068${text}\u2069` : text
-}
 
 /** Percent-encodes the last character of a URL if mail programs could cut it off, such as "-" or "_". */
 export function mailSafeUrl(url: string): string {
