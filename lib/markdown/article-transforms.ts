@@ -1,5 +1,6 @@
 import GithubSlugger from 'github-slugger'
 import type { Element, Root, RootContent } from 'hast'
+import { visit } from 'unist-util-visit'
 import { truncateText } from '#lib/text/schemas'
 import { textOf } from './excerpt.ts'
 
@@ -30,24 +31,12 @@ export function addHeadingIds(tree: Root): void {
 /** Removes the language of code blocks that are too long or in an unsupported language, so that they are not highlighted. */
 export function limitHighlighting(tree: Root): void {
   let all = 0
-  for (const code of codeBlocksIn(tree)) {
+  visit(tree, 'element', (code, _, parent) => {
+    if (code.tagName !== 'code' || parent?.type !== 'element' || parent.tagName !== 'pre') return
+
     const { length } = textOf(code)
     all += length
     const named = [code.properties.className].flat().some((name) => highlightedLanguage.test(String(name)))
     if (!named || length > highlightLimits.block || all > highlightLimits.all) delete code.properties.className
-  }
-}
-
-function codeBlocksIn(tree: Root): Element[] {
-  const found: Element[] = []
-  const waiting: (Root | RootContent)[] = [tree]
-  for (let node = waiting.pop(); node; node = waiting.pop()) {
-    if (!('children' in node)) continue
-    for (const child of node.children) {
-      const inside = node.type === 'element' && node.tagName === 'pre'
-      if (inside && child.type === 'element' && child.tagName === 'code') found.push(child)
-    }
-    waiting.push(...node.children.toReversed())
-  }
-  return found
+  })
 }

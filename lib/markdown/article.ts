@@ -1,20 +1,17 @@
 import rehypeHighlight from 'rehype-highlight'
-import rehypeSanitize from 'rehype-sanitize'
 import remarkRehype from 'remark-rehype'
 import { unified } from 'unified'
 import { perLanguage } from '#lib/language'
 import type { Result } from '#lib/result'
 import { addHeadingIds, demoteHeadings, limitHighlighting } from './article-transforms.ts'
-import { prefixFootnoteLabel } from './footnotes.ts'
-import { leaveSchemesToSanitizer, type Rendered, renderWithProcessor, sanitizeSchema } from './render.ts'
+import { leaveSchemesToSanitizer, type Rendered, renderWithProcessor, sanitizePlugins } from './render.ts'
 import { linkify } from './wiki.ts'
 
 // Sanitize first. That is safe because the later plugins add only our own classes, ids and spans, no user input.
 const processor = perLanguage(() =>
   unified()
     .use(remarkRehype, { ...leaveSchemesToSanitizer, footnoteLabelTagName: 'h2', footnoteLabelProperties: {} })
-    .use(rehypeSanitize, sanitizeSchema)
-    .use(() => prefixFootnoteLabel)
+    .use(sanitizePlugins)
     .use(() => demoteHeadings)
     .use(() => addHeadingIds)
     .use(() => limitHighlighting)

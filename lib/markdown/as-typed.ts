@@ -1,4 +1,5 @@
 import type * as Md from 'mdast'
+import { CONTINUE, SKIP, visit } from 'unist-util-visit'
 import { t } from '#lib/translation/t'
 import { linkTargetToUrl, storedPictureUrl } from './links.ts'
 
@@ -15,6 +16,7 @@ type Context = { markdown: string; kind: TextKind; definitions: Map<string, Defi
 const text = (value: string): Md.Text => ({ type: 'text', value })
 const startOf = (node: Md.Node) => node.position?.start.offset ?? 0
 const sourceOf = (node: Md.Node, { markdown }: Context) => markdown.slice(startOf(node), node.position?.end.offset)
+const isDefinition = (node: Md.Nodes) => node.type === 'definition' || node.type === 'footnoteDefinition'
 const keyOf = (node: Md.Node & Md.Association) => `${node.type.startsWith('footnote')} ${node.identifier}`
 
 /** Rewrites a syntax tree in place wherever Markdown would drop or change what the author typed. */
@@ -90,25 +92,24 @@ function withLineBreaks(node: Md.RootContent): Md.RootContent[] {
 /** The link and footnote definitions that the text uses. If two have the same name, the first wins. */
 function findUsedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definition> {
   const all = new Map<string, Definition>()
-  const collect = (node: Md.Nodes): void => {
-    if (node.type === 'definition' || node.type === 'footnoteDefinition') {
-      if (!all.has(keyOf(node))) all.set(keyOf(node), node)
-    } else if ('children' in node) node.children.forEach(collect)
-  }
-  collect(tree)
-  const used = new Map<string, Definition>()
-  const waiting: Md.Nodes[] = [tree]
-  for (let node = waiting.pop(); node; node = waiting.pop()) {
-    if (node.type === 'definition' || node.type === 'footnoteDefinition') continue
-    const definition = 'identifier' in node ? all.get(keyOf(node)) : undefined
-    const target = definition ?? node
-    if ('url' in target && linkTargetToUrl(target.url, kind === 'article') === null) continue
-    if ('children' in node) waiting.push(...node.children)
-    if (!definition || used.has(keyOf(definition))) continue
-    used.set(keyOf(definition), definition)
-    if ('children' in definition) waiting.push(...definition.children)
-  }
-  return used
+  visit(tree, (node) => {
+    if (!isDefinition(node)) return CONTINUE
+    if (!all.has(keyOf(node))) all.set(keyOf(node), node)
+    return SKIP
+  })
+
+  // A footnote that is used can use further definitions, so this grows during the loop.
+  const texts = new Set<Md.Nodes>([tree])
+  for (const root of texts)
+    visit(root, (node) => {
+      if (isDefinition(node) && node !== root) return SKIP
+      const definition = 'identifier' in node ? all.get(keyOf(node)) : undefined
+      const target = definition ?? node
+      if ('url' in target && linkTargetToUrl(target.url, kind === 'article') === null) return SKIP
+      if (definition) texts.add(definition)
+      return CONTINUE
+    })
+  return new Map([...all].filter(([, definition]) => texts.has(definition)))
 }
 
 /**

@@ -1,10 +1,8 @@
 import type { ElementContent, Root, RootContent } from 'hast'
+import { toString as textOf } from 'hast-util-to-string'
 import { cutAtWord } from '#lib/text/unicode'
 
-export function textOf(node: RootContent | ElementContent): string {
-  if (node.type === 'text') return node.value
-  return 'children' in node ? node.children.map(textOf).join('') : ''
-}
+export { textOf }
 
 /** The beginning of a text without its headings, cut at a word boundary. */
 export function excerptOf(tree: Root, length = 180): string {

@@ -1,5 +1,6 @@
-import type { Nodes } from 'mdast'
+import type { Node } from 'mdast'
 import type { Data, Processor } from 'unified'
+import { visit } from 'unist-util-visit'
 import { blockMark, unmasked, withFormulasMasked } from './formulas.ts'
 
 /**
@@ -14,15 +15,14 @@ export function remarkFormulas(this: Processor): void {
   this.parser = (markdown, file) => {
     const masked = withFormulasMasked(markdown)
     const tree = parse(masked, file)
-    if (masked !== markdown) unmaskTree(tree as Nodes)
+    if (masked !== markdown) visit(tree, unmaskNode)
     return tree
   }
 }
 
-function unmaskTree(node: Nodes): void {
+function unmaskNode(node: Node): void {
   for (const [key, value] of Object.entries(node))
     if (typeof value === 'string') Object.assign(node, { [key]: unmasked(value) })
-  if ('children' in node) node.children.forEach(unmaskTree)
 }
 
 const mark = blockMark.charCodeAt(0)

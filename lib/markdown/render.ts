@@ -5,13 +5,14 @@ import remarkCjkFriendly from 'remark-cjk-friendly/parseOnly'
 import remarkGfm from 'remark-gfm'
 import remarkParse from 'remark-parse'
 import remarkRehype from 'remark-rehype'
-import { type Processor, unified } from 'unified'
+import { type PluggableList, type Processor, unified } from 'unified'
+import { visit } from 'unist-util-visit'
 import { perLanguage } from '#lib/language'
 import { fail, ok, type Result } from '#lib/result'
 import { formatNumber } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
 import { preserveTypedText, type TextKind } from './as-typed.ts'
-import { prefixFootnoteLabel } from './footnotes.ts'
+import { footnoteLabelId } from './footnotes.ts'
 import { exceededCountMessageOf, hasTooManyNodes, isTooLong, isTooSlowToParse, maxLength } from './limits.ts'
 import { linkSchemes, storedPictureUrl } from './links.ts'
 import { remarkFormulas } from './remark-formulas.ts'
@@ -22,7 +23,7 @@ import { linkify } from './wiki.ts'
 export type Rendered = { markdown: string; tree: Root }
 
 /** The sanitizer must not prefix ids (`clobber`): they already have our prefix, and footnote links point to them. */
-export const sanitizeSchema: Schema = {
+const sanitizeSchema: Schema = {
   ...defaultSchema,
   clobber: [],
   tagNames: (defaultSchema.tagNames ?? []).filter((name) => name !== 'input'),
@@ -32,6 +33,16 @@ export const sanitizeSchema: Schema = {
 
 /** The converter's own list of allowed schemes lacks `tel` and `sms`. `sanitizeSchema` decides instead. */
 export const leaveSchemesToSanitizer = { allowDangerousProtocol: true }
+
+/** Adds the `user-content-` prefix to the id of the footnotes' heading, and to the ARIA references to that id. */
+function prefixFootnoteLabel(tree: Root): void {
+  visit(tree, 'element', ({ properties }) => {
+    if (properties.id === 'footnote-label') properties.id = footnoteLabelId
+    if (String(properties.ariaDescribedBy) === 'footnote-label') properties.ariaDescribedBy = [footnoteLabelId]
+  })
+}
+
+export const sanitizePlugins: PluggableList = [[rehypeSanitize, sanitizeSchema], () => prefixFootnoteLabel]
 
 // Disabled: HTML, so that `List<String>` stays text; single-tilde strikethrough, so that `3~5 or 7~9` stays text; and
 // email autolinks, which take quadratic time after an open bracket (remark-gfm adds them later anyway).
@@ -44,12 +55,7 @@ const parser = unified()
   .freeze()
 
 const processor = perLanguage(() =>
-  unified()
-    .use(remarkRehype, leaveSchemesToSanitizer)
-    .use(rehypeSanitize, sanitizeSchema)
-    .use(() => prefixFootnoteLabel)
-    .use(linkify, { strict: true })
-    .freeze(),
+  unified().use(remarkRehype, leaveSchemesToSanitizer).use(sanitizePlugins).use(linkify, { strict: true }).freeze(),
 )
 
 /** A Mac types a no-break space while Option is down, which some keyboards need for #. The text keeps its length. */

@@ -1,4 +1,5 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
+import { CONTINUE, SKIP, visit } from 'unist-util-visit'
 import { paths } from '#lib/paths'
 import { withoutTrackingParameters } from '#lib/tracking'
 import { splitAtLinks, type TextSegment } from './segments.ts'
@@ -9,20 +10,18 @@ import { displayUrl } from './urls.ts'
  * links. Also removes tracking parameters. With `strict`, brackets that look like code are not links.
  */
 export function linkify({ strict }: { strict: boolean }): (tree: Root) => void {
-  return (tree) => {
-    const waiting: (Root | Element)[] = [tree]
-    for (let node = waiting.pop(); node; node = waiting.pop()) {
-      const children: RootContent[] = []
-      for (const child of node.children) {
-        if (child.type === 'text') children.push(...splitAtLinks(child.value, { strict }).map(segmentToHastNode))
-        else children.push(child)
-        if (child.type !== 'element') continue
-        if (child.tagName === 'a') removeLinkTrackingParams(child)
-        else if (!/^(?:code|pre)$/.test(child.tagName)) waiting.push(child)
-      }
-      node.children = children as ElementContent[]
-    }
-  }
+  const withLinks = (node: ElementContent): ElementContent[] =>
+    node.type === 'text' ? splitAtLinks(node.value, { strict }).map(segmentToHastNode) : [node]
+
+  return (tree) =>
+    visit(tree, (node) => {
+      if (!('children' in node) || (node.type === 'element' && /^(?:a|code|pre)$/.test(node.tagName))) return SKIP
+
+      for (const child of node.children)
+        if (child.type === 'element' && child.tagName === 'a') removeLinkTrackingParams(child)
+      node.children = (node.children as ElementContent[]).flatMap(withLinks)
+      return CONTINUE
+    })
 }
 
 function segmentToHastNode({ text, href, name, heading }: TextSegment): ElementContent {

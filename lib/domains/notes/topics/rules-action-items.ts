@@ -1,4 +1,5 @@
 import type { ListItem, Nodes } from 'mdast'
+import { visit } from 'unist-util-visit'
 import { parseStoredMarkdown, renderWithPositions } from '#lib/markdown/render'
 import { actionItemsWithTopicsOf, type Outcome } from './view-outcomes.ts'
 
@@ -23,15 +24,12 @@ export function findActionItems(markdown: string): Action[] {
   const items = actionItemsWithTopicsOf(renderWithPositions(source, markdown))
   const topicsByOffset = new Map(items.map(({ item, topic }) => [item.position?.start.offset, topic]))
 
-  return listItemsIn(source).flatMap((item) => {
+  const actions: Action[] = []
+  visit(source, 'listItem', (item) => {
     const topic = topicsByOffset.get(item.position?.start.offset)
-    return topic === undefined ? [] : parseActionItem(item, markdown, topic)
+    if (topic !== undefined) actions.push(...parseActionItem(item, markdown, topic))
   })
-}
-
-function listItemsIn(node: Nodes): ListItem[] {
-  const below = 'children' in node ? node.children.flatMap(listItemsIn) : []
-  return node.type === 'listItem' ? [node, ...below] : below
+  return actions
 }
 
 function parseActionItem(item: ListItem, markdown: string, topic: string | null): Action[] {

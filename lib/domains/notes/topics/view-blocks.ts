@@ -9,13 +9,15 @@ export const isList = (node: RootContent | undefined): boolean =>
 // `search_hidden` in prisma/sql/search-words.sql takes labels and checkboxes off a hidden line too, so that it is still recognized.
 export const checkboxPrefix = /^[☐☑] /
 
-function textWithoutFootnotes(node: ElementContent): string {
-  if (node.type !== 'element') return textOf(node)
-  return 'dataFootnoteRef' in node.properties ? '' : node.children.map(textWithoutFootnotes).join('')
+export function textWithout(node: ElementContent, isLeftOut: (element: Element) => boolean): string {
+  if (!isElement(node)) return textOf(node)
+  return isLeftOut(node) ? '' : node.children.map((child) => textWithout(child, isLeftOut)).join('')
 }
 
+const isFootnoteMark = ({ properties }: Element) => 'dataFootnoteRef' in properties
+
 export function blockTextOf(block: Element): string {
-  return textWithoutFootnotes(block).replace(/\s+/g, ' ').trim()
+  return textWithout(block, isFootnoteMark).replace(/\s+/g, ' ').trim()
 }
 
 /** For quoting as plain text, where struck words would read as if they still held. */

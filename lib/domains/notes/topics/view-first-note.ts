@@ -7,7 +7,6 @@ import {
   structuralHeading,
 } from '#domains/notes/text/rules-headings'
 import { firstWithoutHidden, type Phrase } from '#domains/notes/text/rules-text-matching'
-import { textOf } from '#lib/markdown/excerpt'
 import { isHeading } from '#lib/markdown/headings'
 import { actionItemsIn, labelsOfLists } from './view-action-items.ts'
 import {
@@ -18,6 +17,7 @@ import {
   isList,
   linesOf,
   listsIn,
+  textWithout,
 } from './view-blocks.ts'
 import { textsOfPart } from './view-group-blocks-by-label.ts'
 import { isShortLineAboveList, topicBodyOf } from './view-outline.ts'
@@ -108,10 +108,7 @@ function isQuotable(line: Element): boolean {
 /** Also true for a link after a label, such as "Slides:". */
 const isBareLink = (line: Element) => !/[\p{L}\p{N}]/u.test(textOutsideLinks(line).replace(/^[^:]{1,30}:/, ''))
 
-function textOutsideLinks(node: ElementContent): string {
-  if (!isElement(node)) return textOf(node)
-  return node.tagName === 'a' ? '' : node.children.map(textOutsideLinks).join('')
-}
+const textOutsideLinks = (line: Element) => textWithout(line, ({ tagName }) => tagName === 'a')
 
 /** As plain text, they would read as if they still held. */
 const hasStruckWords = (node: ElementContent): boolean =>
