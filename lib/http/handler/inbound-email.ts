@@ -1,5 +1,6 @@
 import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import { env } from '#lib/env'
+import { readFirstBytes } from '#lib/http/read-first-bytes'
 import type { ApiRequest } from '#lib/http/request-url-and-headers'
 import { problemResponse } from '#lib/http/response/problem-response'
 import { log } from '#lib/log'
@@ -32,22 +33,17 @@ async function readInboundEmailBody(request: ApiRequest): Promise<Result<Inbound
     if (secret) log().warn('the inbound hook got a wrong secret')
     return fail('unauthenticated', 'wrong-secret', t('Send the secret in MAIL_INBOUND_SECRET as a bearer token.'))
   }
-  const chunks: Uint8Array[] = []
-  let room = maxBytes
-  try {
-    for await (const chunk of request.body ?? []) {
-      if (room > 0) chunks.push(chunk.slice(0, room))
-      room -= chunk.byteLength
-    }
-  } catch {
+
+  const bytes = await readFirstBytes(request.body, maxBytes + 1, 'discard').catch(() => null)
+  if (!bytes)
     return fail(
       'malformed',
       'malformed-body',
       t('The connection ended before the whole email was here. Send it again.'),
     )
-  }
-  const text = new TextDecoder().decode(Buffer.concat(chunks))
-  return ok({ text, contentType: request.headers.get('content-type') ?? '', cut: room < 0 })
+
+  const text = new TextDecoder().decode(bytes.subarray(0, maxBytes))
+  return ok({ text, contentType: request.headers.get('content-type') ?? '', cut: bytes.length > maxBytes })
 }
 
 /** Authenticates a request to the webhook for inbound email, and passes its body to `receive`. */

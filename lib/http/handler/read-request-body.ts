@@ -1,3 +1,4 @@
+import { readFirstBytes } from '#lib/http/read-first-bytes'
 import type { ApiRequest } from '#lib/http/request-url-and-headers'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
@@ -8,25 +9,18 @@ const unreadableBodyFailure = () =>
   fail('malformed', 'malformed-body', t('We couldn’t read that. Reload the page and try again.'))
 const bodyTooLargeFailure = (limit: number) => fail('too-large', 'body-too-large', bodyTooLargeMessage(limit))
 
-/** Reads up to `limit` bytes, counting as they arrive, so a missing or false Content-Length cannot exhaust memory. */
+/** Refuses more than `limit` bytes, also if Content-Length is missing or false. */
 async function readBodyBytes(request: ApiRequest, limit: number): Promise<Result<Uint8Array>> {
   if (Number(request.headers.get('content-length') ?? 0) > limit) return bodyTooLargeFailure(limit)
-  const chunks: Uint8Array[] = []
-  let size = 0
 
   try {
-    for await (const chunk of request.body ?? []) {
-      size += chunk.byteLength
-      if (size > limit) return bodyTooLargeFailure(limit)
-      chunks.push(chunk)
-    }
+    const bytes = await readFirstBytes(request.body, limit + 1)
+    return bytes.length > limit ? bodyTooLargeFailure(limit) : ok(bytes)
   } catch (error) {
     // This is no error of ours, so it is only logged for debugging.
     log().debug({ err: error }, 'the client disconnected while sending a body')
     return unreadableBodyFailure()
   }
-
-  return ok(Buffer.concat(chunks))
 }
 
 export function bodyKind(request: ApiRequest): 'json' | 'form' | null {

@@ -1,5 +1,6 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
+import { readFirstBytes } from '#lib/http/read-first-bytes'
 import { type Resolve, resolveHost } from './dns.ts'
 import { addressCheckingLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-ip-check.ts'
 
@@ -46,7 +47,11 @@ export async function fetchExternalPage(url: string, limits: Partial<FetchLimits
         const { statusCode: status = 0, headers } = response
         const { location, 'content-type': contentType = '' } = headers
         if (!redirectStatuses.has(status) || !location)
-          return { status, contentType, body: await readFirstBytes(response, /html/i.test(contentType) ? maxBytes : 0) }
+          return {
+            status,
+            contentType,
+            body: await readFirstBytes(/html/i.test(contentType) ? response : null, maxBytes),
+          }
         storeCookies(cookies, target.hostname, headers['set-cookie'])
         target = URL.parse(escapeNonAsciiBytes(location), target)
       } finally {
@@ -94,16 +99,4 @@ function sendRequest(
   // Don't use Node's shared HTTP agent, so that no connection or proxy of another request is used.
   const options = { headers, agent: false, signal, maxHeaderSize, lookup: addressCheckingLookup(allows, resolve) }
   return new Promise((answered, failed) => client.get(target, options, answered).on('error', failed))
-}
-
-async function readFirstBytes(response: IncomingMessage, limit: number): Promise<Buffer> {
-  const chunks: Buffer[] = []
-  let size = 0
-  if (limit > 0)
-    for await (const chunk of response as AsyncIterable<Buffer>) {
-      chunks.push(chunk)
-      size += chunk.length
-      if (size >= limit) break
-    }
-  return Buffer.concat(chunks).subarray(0, limit)
 }

@@ -1,5 +1,6 @@
-import http, { type IncomingMessage } from 'node:http'
+import http from 'node:http'
 import https from 'node:https'
+import { readFirstBytes } from '#lib/http/read-first-bytes'
 import { resolveHost, resolveInternalHost } from './dns.ts'
 import { addressCheckingLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-ip-check.ts'
 
@@ -36,8 +37,8 @@ export async function postToExternalUrl(
       request.on('error', reject)
       request.on('response', (response) => {
         const retryAfter = response.headers['retry-after'] ?? ''
-        readResponseStart(response).then(
-          (text) => resolve({ status: response.statusCode ?? 0, text, retryAfter }),
+        readFirstBytes(response, maxBytes).then(
+          (bytes) => resolve({ status: response.statusCode ?? 0, text: bytes.toString(), retryAfter }),
           reject,
         )
       })
@@ -49,15 +50,4 @@ export async function postToExternalUrl(
   } finally {
     agent.destroy()
   }
-}
-
-async function readResponseStart(response: IncomingMessage): Promise<string> {
-  const chunks: Buffer[] = []
-  let size = 0
-  for await (const chunk of response as AsyncIterable<Buffer>) {
-    chunks.push(chunk)
-    size += chunk.length
-    if (size >= maxBytes) break
-  }
-  return Buffer.concat(chunks).toString('utf8').slice(0, maxBytes)
 }
