@@ -1,3 +1,4 @@
+import pLimit from 'p-limit'
 import type { QueryConfig } from 'pg'
 import { UtcClient } from './connection.ts'
 
@@ -12,14 +13,12 @@ const begin = { text: 'BEGIN ISOLATION LEVEL READ COMMITTED' }
  * once; pg queues them with a warning, and version 9 will reject them (prisma#29979).
  */
 export class SequentialClient extends UtcClient {
-  #last: Promise<unknown> = Promise.resolve()
+  readonly #enqueue = pLimit(1)
 
   // Calls with a callback need no queue. They come from the pool, which gives a connection to one caller at a time.
   override query(...args: unknown[]): never {
     const [query] = args as [QueryConfig]
     if (typeof args.at(-1) === 'function' || args.length !== 1) return super.query(...(args as [QueryConfig])) as never
-    const sent = this.#last.then(() => super.query(query.text === 'BEGIN' ? begin : query))
-    this.#last = sent.catch(() => undefined)
-    return sent as never
+    return this.#enqueue(() => super.query(query.text === 'BEGIN' ? begin : query)) as never
   }
 }

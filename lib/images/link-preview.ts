@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { ImageResponse } from 'next/og'
+import pLimit from 'p-limit'
 import type { ReactElement } from 'react'
 import { clientHasEtag } from '#lib/http/feed-response'
 import { lruCache } from '#lib/lru'
@@ -46,18 +47,11 @@ type Draw = () => ReactElement | Promise<ReactElement>
 const pictureCache = lruCache<Promise<Blob> | null>(200)
 /** How many requests may wait for the renderer. */
 const maxQueued = 20
-let waiting = 0
-let queueTail: Promise<unknown> = Promise.resolve()
+const oneAtATime = pLimit(1)
 
 /** Queues a render, so that only one runs at a time. Returns null if the queue is full. */
 function enqueueRender<T>(work: () => Promise<T>): Promise<T> | null {
-  if (waiting >= maxQueued) return null
-  waiting += 1
-  const result = queueTail.then(work).finally(() => {
-    waiting -= 1
-  })
-  queueTail = result.catch(() => undefined)
-  return result
+  return oneAtATime.activeCount + oneAtATime.pendingCount < maxQueued ? oneAtATime(work) : null
 }
 
 /**

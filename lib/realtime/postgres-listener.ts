@@ -1,3 +1,4 @@
+import pLimit from 'p-limit'
 import type pg from 'pg'
 import { listenerName, newClient } from '#lib/db/connection'
 import { env } from '#lib/env'
@@ -14,11 +15,8 @@ class Listener {
   #client: pg.Client | null = null
   /** The same connection as `#client` once it has run LISTEN for all channels; null until then. */
   #listening: pg.Client | null = null
-  /**
-   * `#last` is the last query queued on the LISTEN connection. `#nextPing` is the result of the empty query that
-   * `caughtUp` has queued but not sent yet.
-   */
-  #last: Promise<unknown> = Promise.resolve()
+  #enqueue = pLimit(1)
+  /** The result of the empty query that `caughtUp` has queued but not sent yet. */
   #nextPing: Promise<boolean> | null = null
   #stopped = false
   #retry: NodeJS.Timeout | null = null
@@ -57,11 +55,6 @@ class Listener {
     return this.#nextPing
   }
 
-  #enqueue(query: () => Promise<unknown>): Promise<unknown> {
-    this.#last = this.#last.then(query, query)
-    return this.#last
-  }
-
   async stop(): Promise<void> {
     this.#stopped = true
     if (this.#retry) clearTimeout(this.#retry)
@@ -93,7 +86,7 @@ class Listener {
     for (const channel of this.#subscribers.keys()) await client.query(`LISTEN ${channel}`)
     if (client !== this.#client) return
     this.#listening = client
-    this.#last = Promise.resolve()
+    this.#enqueue = pLimit(1)
     this.#nextPing = null
     // Calls `onGap` after the first connection too, because notifications between `add` and now were missed.
     for (const subscribers of this.#subscribers.values()) for (const subscriber of subscribers) subscriber.onGap()

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import pLimit from 'p-limit'
 import type { Sharp, SharpConstructor } from 'sharp'
 import { loadSharp } from '#lib/images/load-sharp'
 import { lruCache } from '#lib/lru'
@@ -32,7 +33,7 @@ export async function readUploadedPicture(form: unknown, field: string): Promise
     : new Uint8Array()
 }
 
-let conversionQueue: Promise<unknown> = Promise.resolve()
+const oneAtATime = pLimit(1)
 
 /**
  * Validates an uploaded picture and converts it with `draw`. The results have none of the upload's metadata, such as
@@ -45,9 +46,7 @@ export async function convertPicture<T>(
 ): Promise<Result<T>> {
   const type = checkPicture(bytes, use)
   if (!type.ok) return type
-  const mine = conversionQueue.then(() => decodeAndTransformPicture(bytes, use, draw))
-  conversionQueue = mine.catch(() => undefined)
-  return mine
+  return oneAtATime(() => decodeAndTransformPicture(bytes, use, draw))
 }
 
 async function decodeAndTransformPicture<T>(
