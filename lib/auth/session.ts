@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache'
 import { decode, encode } from 'next-auth/jwt'
 import { db, type Tx } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared-statements'
@@ -11,8 +12,7 @@ import { sessionCookieSeconds, sessionExpiry } from './session-length.ts'
 const seenAtIntervalMs = hourMs
 
 /** A cache of recent valid session cookies, with their expiry in ms. Decrypting one takes 0.4 ms of CPU time. */
-const sessionCache = new Map<string, { sessionId: string; until: number }>()
-const maxCachedSessions = 1_000
+const sessionCache = new LRUCache<string, { sessionId: string; until: number }>({ max: 1_000 })
 
 const salt = () => cookieName('session')
 
@@ -47,7 +47,6 @@ async function decodeSessionCookie(header: string | null): Promise<{ sessionId: 
   try {
     const claims = await decode({ token, secret: env().secret, salt: salt() })
     if (typeof claims?.sid !== 'string' || !isId(claims.sid)) return null
-    if (sessionCache.size >= maxCachedSessions) sessionCache.clear()
     const cookie = { sessionId: claims.sid, until: Number(claims.exp) * 1000 }
     sessionCache.set(key, cookie)
     return cookie

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { LRUCache } from 'lru-cache'
 import { readCookie } from '#lib/auth/cookies'
 import { hasSeatCookie } from '#lib/auth/seat-cookie'
 import { hasAnyCodeCookie } from '#lib/http/code-cookie'
@@ -53,7 +54,8 @@ type CacheEntry = { page: Promise<Page | null>; began: { generation: number; at:
  * previews for everyone. It never serves a response that is older than the last change in the database.
  */
 export class PageCache {
-  readonly #entries = new Map<string, CacheEntry>()
+  /** Read with `peek`, so that a full cache evicts the entry that was rendered longest ago. */
+  readonly #entries = new LRUCache<string, CacheEntry>({ max: maxCachedPages })
   readonly #sources: Sources
   #generation = 0
 
@@ -84,19 +86,12 @@ export class PageCache {
   }
 
   #admit(name: string): void {
-    if (!this.#entries.has(name)) this.#store(name, { page: Promise.resolve(null), began: { generation: -1, at: 0 } })
-  }
-
-  /** Stores an entry at the end of the map. A full cache evicts the first entry, which was rendered longest ago. */
-  #store(name: string, slot: CacheEntry): void {
-    this.#entries.delete(name)
-    this.#entries.set(name, slot)
-    const [oldest = ''] = this.#entries.keys()
-    if (this.#entries.size > maxCachedPages) this.#entries.delete(oldest)
+    if (!this.#entries.has(name))
+      this.#entries.set(name, { page: Promise.resolve(null), began: { generation: -1, at: 0 } })
   }
 
   #current(name: string, key: PageKey): Promise<Page | null> | null {
-    const last = this.#entries.get(name)
+    const last = this.#entries.peek(name)
     if (!last) return null
     const { began } = last
     if (!began || (began.generation === this.#generation && performance.now() - began.at < pageTtlMs)) return last.page
@@ -108,7 +103,7 @@ export class PageCache {
       return null
     }
     const slot: CacheEntry = { page: last.page.then(render), began: null }
-    this.#store(name, slot)
+    this.#entries.set(name, slot)
     return slot.page
   }
 }
