@@ -1,3 +1,5 @@
+// This build is one file, and loads ten times as fast as the main one.
+import culori from 'culori/require'
 import { defaultAccent } from '#domains/site/rules-accent-color'
 
 /** A color in OKLCH: lightness from 0 to 1, chroma, and hue in degrees. */
@@ -34,43 +36,13 @@ const itemColors: readonly Oklch[] = [
 
 const papers = ['#ffe27a', '#ffe27a', '#ffc9b8', '#c4ecd4', '#d3e0ff', '#fff4dc']
 
-const dotProduct = (row: readonly number[], values: readonly number[]) =>
-  row.reduce((sum, factor, at) => sum + factor * (values[at] ?? 0), 0)
-
 function toOklch(color: string): Oklch {
-  const linear = [1, 3, 5]
-    .map((at) => Number.parseInt(color.slice(at, at + 2), 16) / 255)
-    .map((value) => (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4))
-  const cones = [
-    [0.41222, 0.53633, 0.05145],
-    [0.2119, 0.6807, 0.1074],
-    [0.0883, 0.28172, 0.62998],
-  ].map((row) => Math.cbrt(dotProduct(row, linear)))
-  const [a, b] = [dotProduct([1.978, -2.42859, 0.45059], cones), dotProduct([0.0259, 0.78277, -0.80867], cones)]
-  return [
-    dotProduct([0.21045, 0.79362, -0.00407], cones),
-    Math.hypot(a, b),
-    ((Math.atan2(b, a) * 180) / Math.PI + 360) % 360,
-  ]
+  // Gray has no hue.
+  const { l = 0, c = 0, h = 0 } = culori.oklch(color) ?? {}
+  return [l, c, h]
 }
 
-function toHex([lightness, chroma, hue]: Oklch): string {
-  const lab = [lightness, chroma * Math.cos((hue * Math.PI) / 180), chroma * Math.sin((hue * Math.PI) / 180)]
-  const cones = [
-    [1, 0.39634, 0.2158],
-    [1, -0.10556, -0.06385],
-    [1, -0.08948, -1.29149],
-  ].map((row) => dotProduct(row, lab) ** 3)
-  const channels = [
-    [4.07674, -3.30771, 0.23097],
-    [-1.26844, 2.60976, -0.34132],
-    [-0.0042, -0.70342, 1.70762],
-  ]
-    .map((row) => Math.min(1, Math.max(0, dotProduct(row, cones))))
-    .map((value) => (value <= 0.0031308 ? value * 12.92 : 1.055 * value ** (1 / 2.4) - 0.055))
-  const pairs = channels.map((value) => Math.round(value * 255).toString(16))
-  return `#${pairs.map((pair) => pair.padStart(2, '0')).join('')}`
-}
+const toHex = ([l, c, h]: Oklch) => culori.formatHex({ mode: 'oklch', l, c, h })
 
 const hueDistance = (one: number, other: number) => 180 - Math.abs(Math.abs(one - other) - 180)
 
