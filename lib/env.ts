@@ -14,7 +14,7 @@ export type SignInProvider = { name: string; clientId: string; clientSecret: str
  * The site's data folder. `lasts` says whether it is persistent, which it isn't in a container without a volume.
  * `embedded` says whether it holds the database.
  */
-export type DataFolder = { folder: string; lasts: boolean; embedded: boolean }
+type DataFolder = { folder: string; lasts: boolean; embedded: boolean }
 
 /** A bucket in a storage that speaks S3. Without `region`, the one in its address counts. */
 export type BucketSettings = { url: string; keyId: string; secret: string; region: string | null }

@@ -4,7 +4,7 @@ import { EmptyState } from '#components/ui/empty-state.tsx'
 import { t, tIn } from '#lib/translation/t'
 import { MailPreview } from './mail-preview.tsx'
 
-export type LocalMailView = {
+type LocalMailView = {
   id: string
   to: string
   subject: string

@@ -14,7 +14,7 @@ export type FieldProps = {
   scope?: string | undefined
 }
 
-export type ControlProps = {
+type ControlProps = {
   id: string
   name: string
   'aria-describedby'?: string

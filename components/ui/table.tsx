@@ -5,8 +5,8 @@ import { cx } from './cx.ts'
  * A table column. `end` is for numbers. `hideLabel` keeps the label only for screen readers, and in the last columns
  * marks a row's actions. `className` can set the width, to align two tables on a page.
  */
-export type Column = { label: string; end?: boolean; hideLabel?: boolean; className?: string }
-export type Row = { key: string; cells: readonly ReactNode[] }
+type Column = { label: string; end?: boolean; hideLabel?: boolean; className?: string }
+type Row = { key: string; cells: readonly ReactNode[] }
 
 type Props = {
   caption: string

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react'
 
-export const pressGuardMs = 1_000
+const pressGuardMs = 1_000
 
 /** True for `ms` after `meaning` has changed. A press in that time was meant for what the button was before. */
 export function useJustChanged(meaning: string | boolean, ms = pressGuardMs): boolean {

@@ -2,7 +2,7 @@ import { isId } from '#lib/ids'
 import { isEqualInConstantTime, signWithSiteKey } from './site-key.ts'
 
 /** Each token has exactly one purpose (rule 5). An `rsvp` link manages one RSVP; others perform a single action. */
-export type TokenPurpose =
+type TokenPurpose =
   | 'rsvp'
   | 'invitation'
   | 'join'

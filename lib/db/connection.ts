@@ -64,7 +64,7 @@ export function connectionOptions(url: string, name: string): ConnectionOptions 
  * Gives `sslmode` the meaning that it has in libpq: `require` encrypts, and verifies the certificate only if
  * `sslrootcert` is set. The pg package alone would reject every certificate not signed by a public authority.
  */
-export function withLibpqTls(url: string): string {
+function withLibpqTls(url: string): string {
   if (!URL.canParse(url)) return url
   const address = new URL(url)
   const query = address.searchParams

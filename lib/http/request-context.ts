@@ -52,7 +52,7 @@ export function setResponseStatus(code: number): void {
   if (!response.headersSent) response.statusCode = code
 }
 
-export function setHeader(name: string, value: string): void {
+function setHeader(name: string, value: string): void {
   const { response } = requireRequestContext()
   if (!response.headersSent) response.setHeader(name, value)
 }

@@ -24,7 +24,7 @@ export function contentSecurityPolicy(nonce: string, options: { dev: boolean; ht
 }
 
 /** The Content-Security-Policy of responses that are not pages. Nothing in them may run or load. */
-export const nonPagePolicy =
+const nonPagePolicy =
   "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 /**

@@ -34,7 +34,7 @@ export type SeedEvent = {
   notes: string | null
 }
 
-export type ResourceKind =
+type ResourceKind =
   | 'article'
   | 'book'
   | 'course'

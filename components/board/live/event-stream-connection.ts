@@ -6,7 +6,7 @@ import type { Frames } from '#domains/board/live/server-sent-events'
  */
 export type ConnectionState = 'connecting' | 'live' | 'reconnecting' | 'asleep' | 'locked-out'
 
-export const frameNames = ['snapshot', 'patch', 'me', 'presence', 'beat', 'pulse', 'bye'] as const
+const frameNames = ['snapshot', 'patch', 'me', 'presence', 'beat', 'pulse', 'bye'] as const
 export type FrameName = (typeof frameNames)[number]
 
 /** The subset of `EventSource` that this module uses. */

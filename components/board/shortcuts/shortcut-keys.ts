@@ -11,7 +11,7 @@ export const shortcutGroups = perLanguage(() => ({
   timer: t('Timer'),
   moderating: t('Moderating'),
 }))
-export type ShortcutGroup = keyof ReturnType<typeof shortcutGroups>
+type ShortcutGroup = keyof ReturnType<typeof shortcutGroups>
 
 /** What a shortcut does to the selected topic, which is the card with the focus. */
 export type CardAction = 'vote' | 'unvote' | 'move'

@@ -5,7 +5,7 @@ import { t } from '#lib/translation/t'
 import { asksForRealThumbs, hasOnlyRealThumbs } from './real-thumbs.ts'
 
 /** How many more votes a thumb vote needs for a quorum, which is more than half of those present. */
-export function votesNeededForQuorum({ thumbs, headCount }: Pick<RoundView, 'thumbs' | 'headCount'>): number {
+function votesNeededForQuorum({ thumbs, headCount }: Pick<RoundView, 'thumbs' | 'headCount'>): number {
   return Math.max(0, Math.floor(headCount / 2) + 1 - thumbs)
 }
 

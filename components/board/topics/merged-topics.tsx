@@ -45,10 +45,7 @@ function returnedVoteTextsOf(state: BoardState): Readonly<Record<Id, string>> {
 type ReturnedVotes = Me['released'][number]
 
 /** Explains why a merge returned votes: the viewer had voted for both topics, or the resulting topic is their own. */
-export function returnedVotesText(
-  { view, me }: Pick<BoardState, 'view' | 'me'>,
-  { intoId, votes }: ReturnedVotes,
-): string {
+function returnedVotesText({ view, me }: Pick<BoardState, 'view' | 'me'>, { intoId, votes }: ReturnedVotes): string {
   const into = view.topics.find(({ id }) => id === intoId)
   const own = !view.settings.selfVotes && into?.anonymous !== true && me?.topics.includes(intoId) === true
   return own

@@ -5,7 +5,7 @@ import { type Id, votingHasEnded } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 
 /** A topic's byline: "Ana", "your topic" or "anonymous". Empty if this viewer may not see the author. */
-export function bylineOf({ index, me }: BoardState, topicId: Id): string {
+function bylineOf({ index, me }: BoardState, topicId: Id): string {
   const topic = index.topics.get(topicId)
   const isBroughtUp = topic?.carried?.own === false
   const mine = me?.topics.includes(topicId)
@@ -18,7 +18,7 @@ export function bylineOf({ index, me }: BoardState, topicId: Id): string {
 }
 
 /** Returns "Ana will introduce it" before a topic is discussed, then "introduced by Ana". Empty without a volunteer. */
-export function introducerTextOf({ index, me }: BoardState, topicId: Id): string {
+function introducerTextOf({ index, me }: BoardState, topicId: Id): string {
   const topic = index.topics.get(topicId)
   const person = index.people.get(topic?.introducerId ?? '')
   if (!topic || !person) return ''

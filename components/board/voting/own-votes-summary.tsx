@@ -10,7 +10,7 @@ import { directionOf } from '#lib/text/unicode'
 import { t } from '#lib/translation/t'
 
 /** The viewer's votes per topic, in the board's order. Null while voting is open, or if they cast none. */
-export function ownVotesByTopicOf({
+function ownVotesByTopicOf({
   view,
   me,
 }: Pick<BoardState, 'view' | 'me'>): { id: Id; title: string; votes: number }[] | null {

@@ -9,7 +9,7 @@ import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t, tIn } from '#lib/translation/t'
 
-export type RoleActions = { claim: FormAction; giveBack: FormAction; showName: FormAction }
+type RoleActions = { claim: FormAction; giveBack: FormAction; showName: FormAction }
 
 type EventWithRoles = { id: string; slug: string; hasNotes: boolean }
 

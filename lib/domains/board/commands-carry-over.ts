@@ -46,7 +46,7 @@ export async function carryOverTopicForMember(
 }
 
 /** Drops a person's undiscussed topic on an earlier board, unless someone has carried it over. Idempotent. */
-export async function dropTopicForMember(
+async function dropTopicForMember(
   tx: Tx,
   { eventId, personId, from }: { eventId: Id; personId: Id; from: TopicRef },
 ): Promise<Result<null>> {

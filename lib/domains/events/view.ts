@@ -36,7 +36,7 @@ export function formatEventListCursor({ startsAt, id }: { startsAt: Date; id: st
   return `${startsAt.toISOString()}_${id}`
 }
 
-export type MyRsvp = {
+type MyRsvp = {
   state: RsvpState
   /** The position on the waitlist, from 1; null if the viewer isn't on it. */
   place: number | null

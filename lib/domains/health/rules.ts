@@ -9,7 +9,7 @@ import { t } from '#lib/translation/t'
 
 /** The health checks, most urgent first. The health API, metrics, To do list and alert email all use this list. */
 export const checkNames = ['disk', 'database', 'jobs', 'mail', 'backup', 'backup-copy', 'pictures'] as const
-export type CheckName = (typeof checkNames)[number]
+type CheckName = (typeof checkNames)[number]
 
 /** A failed health check, shown only to organizers and the operator. `advice` has the cause and the next step. */
 export type Problem = { check: CheckName; title: string; advice: string }

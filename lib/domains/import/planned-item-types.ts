@@ -139,7 +139,7 @@ export type PlannedEntry = Planned<'entry'> & {
 }
 
 /** A tag with its definition, which is Markdown. The title is the tag. */
-export type PlannedTag = Planned<'tag'> & {
+type PlannedTag = Planned<'tag'> & {
   definition: string
   source: string | null
   stage: CurveStage | null

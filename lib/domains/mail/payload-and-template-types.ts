@@ -159,7 +159,7 @@ export type MailKind = keyof MailPayloads
 export type MailPart<Kinds extends MailKind = MailKind> = { [K in Kinds]: { kind: K; payload: MailPayloads[K] } }[Kinds]
 
 /** A calendar attachment: iCalendar text and its method (RFC 5546). */
-export type CalendarPart = { method: 'REQUEST' | 'CANCEL'; text: string }
+type CalendarPart = { method: 'REQUEST' | 'CANCEL'; text: string }
 
 /** A picture inside an email, which its HTML shows as `cid:<name>`. `png` is the file in base64. */
 export type MailPicture = { name: string; png: string }

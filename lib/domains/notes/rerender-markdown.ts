@@ -41,7 +41,7 @@ export const textTables = [
 ] as const
 
 type TextTable = (typeof textTables)[number]
-export type StoredText = { markdown: string; tree: Root }
+type StoredText = { markdown: string; tree: Root }
 
 const quoted = (name: string) => Prisma.raw(`"${name}"`)
 

@@ -5,7 +5,7 @@ import { clearable, id, optional, optionalBoolean, prose, revisionNumber, webAdd
 import { maxPhotoAltLength } from '#lib/text/text-length'
 import { t, tField, tLater } from '#lib/translation/t'
 
-export const maxPhotos = 24
+const maxPhotos = 24
 
 const clearableField = <T extends z.ZodType>(schema: T) =>
   clearable(schema).describe('Null or an empty string removes the saved value. Omit the field to keep it.')

@@ -46,7 +46,7 @@ export type MeetingDetails = { came: number | null; photo: PictureView | null }
 /** `hidden` has the titles and lines that a moderator has hidden on the board. Lists don't quote them. */
 export type MeetingNotes = MeetingDetails & { tree: Root; hidden: Phrase[] }
 
-export type ListedTopic = { title: string; slug: string; quote: Quote | null }
+type ListedTopic = { title: string; slug: string; quote: Quote | null }
 
 /**
  * A meeting in the list of notes. Only notes without topics have an `excerpt`. Only a meeting that is shown in full has

@@ -26,7 +26,7 @@ async function deleteAllExpiredRows(rule: RetentionRule): Promise<void> {
     gone = await transaction((tx) => deleteExpiredRowBatch(tx, rule, batchSize))
 }
 
-export async function deleteExpiredRowBatch(tx: Tx, rule: RetentionRule, most: number): Promise<number> {
+async function deleteExpiredRowBatch(tx: Tx, rule: RetentionRule, most: number): Promise<number> {
   const { table, since, only = 'true', seconds } = rule
   return tx.$executeRaw`
     DELETE FROM ${Prisma.raw(`"${table}"`)} WHERE ctid IN (

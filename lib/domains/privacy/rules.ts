@@ -6,7 +6,7 @@ import { minuteMs } from '#lib/time/lengths'
 import { t } from '#lib/translation/t'
 
 /** How long after signing in a person may delete their account without signing in again. */
-export const recentSignInMinutes = 15
+const recentSignInMinutes = 15
 
 /** Whether the person signed in recently. An older session could be an unattended browser. */
 export function isRecentSignIn(signedInAt: Date, now: Date): boolean {

@@ -16,7 +16,7 @@ export type RequestCheckSettings = Pick<Env, 'mode' | 'siteUrl' | 'host'> & { de
 export type RequestHead = Pick<IncomingMessage, 'method' | 'headers' | 'httpVersion'>
 
 /** The size limit of a form with a picture, enough for a photo from a phone. next.config.ts has the same limit. */
-export const uploadLimit = 26 * 1024 * 1024
+const uploadLimit = 26 * 1024 * 1024
 const pass: Verdict = { go: true }
 
 /** The methods that may reach Next at this URL. A route may take fewer. */

@@ -3,9 +3,6 @@ import { expect, type Page } from '@playwright/test'
 /** The focused element as a screen reader would name it, and whether its focus is visible. */
 type Stop = { name: string; role: string; seen: boolean; byScript?: boolean; key: string }
 
-/** A user without a mouse. */
-export type Hands = ReturnType<typeof keyboard>
-
 /** Operates a page by keyboard alone, and checks that every focused element shows its focus. */
 export function keyboard(page: Page) {
   const here = (): Promise<Stop> =>

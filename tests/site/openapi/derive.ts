@@ -94,7 +94,7 @@ const oddQueries = [
 ]
 
 /** Generates a value that the schema allows. */
-export function good(schema: Schema, chance: Chance): unknown {
+function good(schema: Schema, chance: Chance): unknown {
   if (schema.const !== undefined) return schema.const
   if (schema.enum) return chance.pick(schema.enum)
   const options = schema.anyOf ?? schema.oneOf

@@ -15,7 +15,7 @@ export type Schema = {
 }
 
 type Content = Record<string, { schema: Schema; examples?: Record<string, { value: object }> }>
-export type Response = { headers?: Record<string, unknown>; content?: Content }
+type Response = { headers?: Record<string, unknown>; content?: Content }
 
 /** An operation with its method and path. */
 export type Operation = {

@@ -43,7 +43,7 @@ export const storageArguments = (folder: string, port: number) => [
   ],
 ]
 
-export const clientOf = (url: string) =>
+const clientOf = (url: string) =>
   new S3mini({ endpoint: url, region: 'us-east-1', accessKeyId: storageKey.keyId, secretAccessKey: storageKey.secret })
 
 /** Waits until the storage takes files. */

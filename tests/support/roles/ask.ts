@@ -8,7 +8,7 @@ export const isProblem = ({ headers }: Response): boolean =>
   headers.get('content-type')?.startsWith('application/problem+json') ?? false
 
 /** The code of a refusal, or else the status. */
-export async function outcomeOf(answer: Response): Promise<string> {
+async function outcomeOf(answer: Response): Promise<string> {
   if (isProblem(answer)) return ((await answer.json()) as { code: string }).code
   // A stream does not end by itself.
   await answer.body?.cancel()

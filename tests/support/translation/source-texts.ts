@@ -25,14 +25,14 @@ export function parseSource(path: string, code = readFileSync(path, 'utf8')): So
   return { path, code, nodes }
 }
 
-export const ancestorsOf = ({ parent }: Node): Node[] => (parent ? [parent, ...ancestorsOf(parent)] : [])
-export const isInFunction = (node: Node): boolean =>
+const ancestorsOf = ({ parent }: Node): Node[] => (parent ? [parent, ...ancestorsOf(parent)] : [])
+const isInFunction = (node: Node): boolean =>
   ancestorsOf(node).some(({ type }) => /Function|PropertyDefinition/.test(type))
-export const placeOf = ({ path, code }: SourceFile, node: Node): string =>
+const placeOf = ({ path, code }: SourceFile, node: Node): string =>
   `${path}:${code.slice(0, node.start).split('\n').length}`
 
 /** The value of a string, also if it is written in several pieces with `+`. */
-export function stringOf(node?: Node): string | undefined {
+function stringOf(node?: Node): string | undefined {
   if (node?.type === 'TemplateLiteral' && node.expressions.length === 0) return node.quasis[0].value.cooked
   if (node?.operator !== '+') return typeof node?.value === 'string' ? node.value : undefined
   const [left, right] = [stringOf(node.left), stringOf(node.right)]
@@ -106,7 +106,7 @@ function readsAsEnglish(text: string): boolean {
 }
 
 /** The strings and JSX texts that look like English for people, and are not translated. */
-export function untranslatedTextsIn(file: SourceFile): { node: Node; text: string }[] {
+function untranslatedTextsIn(file: SourceFile): { node: Node; text: string }[] {
   if (englishFiles.test(file.path) || englishFileComment.test(file.code)) return []
   return file.nodes.flatMap((node) => {
     const pieces = node.type === 'TemplateLiteral' ? node.quasis.map((one: Node) => one.value.raw) : [node.value]

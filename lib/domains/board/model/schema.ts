@@ -31,7 +31,7 @@ const MISSING_URL = { path: ['text'], error: missingUrlMessage }
 
 export const dueDate = z.iso.date({ error: tLater('Write the date like 2026-11-30.') })
 
-export const participantName = label(tField('The name'), 60).overwrite(withoutRoomCodes)
+const participantName = label(tField('The name'), 60).overwrite(withoutRoomCodes)
 
 export const leftOverChange = z.object({
   action: z.enum(['bring', 'drop', 'undo']),

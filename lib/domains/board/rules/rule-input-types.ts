@@ -57,7 +57,7 @@ export type TableFacts = {
   undoable: Id | null
 }
 
-export type SenderFacts = {
+type SenderFacts = {
   id: Id
   moderator: boolean
   /** The sender is only the acting moderator, who stands in while no moderator is connected. */

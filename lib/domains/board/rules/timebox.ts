@@ -6,7 +6,7 @@ import type { Situation, TableFacts } from './rule-input-types.ts'
 import { checkControlsTable, checkSitsAtTable, staleCommandRefusal } from './tables.ts'
 
 /** The most time that a timebox may have left. */
-export const LONGEST_TIMEBOX_MS = hourMs
+const LONGEST_TIMEBOX_MS = hourMs
 
 export type TimeboxCommand = Extract<BoardCommand, { timeboxId: Id }>
 

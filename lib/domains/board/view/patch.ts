@@ -18,7 +18,7 @@ export const LISTS = ['topics', 'lines', 'people', 'acts', 'removed', 'closing',
  * The changes to a list: `put` adds or replaces whole items, `edit` changes some fields, `gone` removes items. `order`
  * lists all ids, but only if applying the other changes would give a different order.
  */
-export type ListPatch<T extends { id: Id }> = {
+type ListPatch<T extends { id: Id }> = {
   put?: T[]
   edit?: (Partial<T> & { id: Id })[]
   gone?: Id[]

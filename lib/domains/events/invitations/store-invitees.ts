@@ -76,7 +76,7 @@ const groupSql = (eventId: string, answer: InvitationAnswer) =>
     : Prisma.sql`(SELECT "name", "email" FROM ${inviteesSql(eventId)} v WHERE "isUnanswered")`
 
 /** `hasRsvp` is true for someone who said no by canceling their RSVP. */
-export type ListedInvitee = Pick<Invitee, 'name' | 'email'> & { hasRsvp: boolean }
+type ListedInvitee = Pick<Invitee, 'name' | 'email'> & { hasRsvp: boolean }
 
 export type InviteesPage = PagePosition & { people: ListedInvitee[]; found: number }
 

@@ -60,7 +60,7 @@ export async function getMessages(actor: Actor, eventId: string | null): Promise
   })
 }
 
-export type RecipientDelivery = { id: string; recipient: string; status: DeliveryStatus; reason: string | null }
+type RecipientDelivery = { id: string; recipient: string; status: DeliveryStatus; reason: string | null }
 
 /** The data for a message's page. `saved` is null until the message is saved for the first time. */
 export type MessageView = {

@@ -4,7 +4,7 @@ import { defaultAccent } from '#domains/site/rules-accent-color'
 import { paths } from '#lib/paths'
 
 /** The inputs of a generated cover, besides the title: the site's accent color, and a seed that Shuffle changes. */
-export type GeneratedCover = { accent: string | null; seed: number }
+type GeneratedCover = { accent: string | null; seed: number }
 
 /** The event fields that a cover needs. SQL queries select them with `coverJson` and `generatedCoverJson`. */
 export type EventWithCover = { title: string; cover: PictureView | null; generatedCover: GeneratedCover }

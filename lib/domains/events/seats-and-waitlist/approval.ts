@@ -71,10 +71,10 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
 }
 
 /** `count` is that of the RSVPs. `people` includes their plus-ones. */
-export type PendingApprovals = { id: string; title: string; count: number; people: number }
+type PendingApprovals = { id: string; title: string; count: number; people: number }
 
 /** The upcoming events with RSVPs that an organizer still has to approve, soonest first. */
-export async function listPendingApprovals(): Promise<PendingApprovals[]> {
+async function listPendingApprovals(): Promise<PendingApprovals[]> {
   return db().$queryRaw<PendingApprovals[]>`
     SELECT e."id", e."title", count(*)::int AS "count", sum(1 + r."plusOnes")::int AS "people"
       FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"

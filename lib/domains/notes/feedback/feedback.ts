@@ -41,7 +41,7 @@ export type FeedbackLink = {
 
 type Guest = NonNullable<Awaited<ReturnType<typeof findGuestForFeedback>>>
 
-export async function findRsvpByFeedbackToken(tx: Tx, text: string, now: Date): Promise<Guest | null> {
+async function findRsvpByFeedbackToken(tx: Tx, text: string, now: Date): Promise<Guest | null> {
   const token = readToken(text)
   const rsvp = token && (await findGuestForFeedback(tx, token.id))
   if (!rsvp || !(await mayJoin(tx, rsvp.person.email))) return null
@@ -134,7 +134,7 @@ export async function readRatings(eventIds: readonly string[]): Promise<Map<stri
   return new Map(rows.map(({ id, given }) => [id, ratingsFromCounts(tally(given))]))
 }
 
-export async function findBoardRating(eventId: string, personId: string): Promise<number | null> {
+async function findBoardRating(eventId: string, personId: string): Promise<number | null> {
   const where = { boardId: eventId, personId }
   return (await db().participant.findFirst({ where, select: { rating: true } }))?.rating ?? null
 }

@@ -26,7 +26,7 @@ export type TopicFacts = {
 /** The content of a topic, with its parts in reading order. */
 export type TopicBody = { facts: TopicFacts; parts: NotesPart[] }
 
-export type OutlineTopic = { title: string; heading: Element; facts: TopicFacts }
+type OutlineTopic = { title: string; heading: Element; facts: TopicFacts }
 
 /** A section of the notes page: one topic, or the text between topics (`topic` is null). */
 export type Chapter = { topic: OutlineTopic | null; parts: NotesPart[] }

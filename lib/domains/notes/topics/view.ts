@@ -29,7 +29,7 @@ export type TopicPage = TopicItem & {
   backlinks: Backlinks
 }
 
-export const topicAnchorOf = (slug: string): string => `s-${slug}`
+const topicAnchorOf = (slug: string): string => `s-${slug}`
 
 /** The path of a topic's heading on the page of its notes. */
 export const topicInNotesPath = (eventSlug: string, slug: string): string =>

@@ -6,7 +6,7 @@ import { offerStateOf, type StoredState } from './rules-states.ts'
 import { isTalkRequestForm } from './view-forms.ts'
 
 /** Unconfirmed offers are deleted after this many days. */
-export const unconfirmedOfferDays = 7
+const unconfirmedOfferDays = 7
 
 export const maxOffersPerHour = 3
 

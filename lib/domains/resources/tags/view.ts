@@ -43,7 +43,7 @@ export type Discussion = {
 }
 
 /** A section of a tag's page, with its first few items. `kind` is the library filter for seeing the rest. */
-export type TagShelf = ShelfItems & { title: string; kind: LibraryKind | undefined }
+type TagShelf = ShelfItems & { title: string; kind: LibraryKind | undefined }
 
 /** `definition` is the tag's, rendered and with its links resolved. */
 export type TagPage = { tag: TagView; definition: Root; discussions: Discussion[]; shelves: TagShelf[] }
