@@ -1,5 +1,6 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { toHtml } from 'hast-util-to-html'
+import { escapeHtml } from '#lib/text/html'
 import { withDirections } from './direction.ts'
 import { withTranslatedFootnotes } from './footnotes.ts'
 import { absoluteUrl } from './links.ts'
@@ -43,11 +44,12 @@ const styles: Readonly<Record<string, string>> = {
 export function toMailHtml(tree: Root, siteUrl: string, linkColor = '#1b47bb'): string {
   const { children } = withDirections(withTranslatedFootnotes(tree))
   const nodes = children.flatMap((node) => toMailNodes(node, siteUrl, linkColor))
-  return toHtml(nodes, { characterReferences: { useNamedReferences: true } })
+  return toHtml(nodes, { allowDangerousHtml: true, characterReferences: { useNamedReferences: true } })
 }
 
 function toMailNodes(node: RootContent, siteUrl: string, linkColor: string): ElementContent[] {
-  if (node.type === 'text') return [node]
+  // Escaped like the rest of the email. The library would leave `>` and quotation marks as they are.
+  if (node.type === 'text') return [{ type: 'raw', value: escapeHtml(node.value) }]
   if (node.type !== 'element' || 'dataFootnoteBackref' in node.properties) return []
 
   const { tagName, properties } = node

@@ -47,10 +47,10 @@ it('writes Markdown as HTML with inline styles, and nothing that is not listed',
 })
 
 it('escapes what could start a tag, start an entity or end an attribute', () => {
-  const tree = h(null, h('p', '<b> &lt;'), h('a', { href: 'https://example.org/"x&' }, '</a>'))
+  const tree = h(null, h('p', `<b> &lt; "'`), h('a', { href: 'https://example.org/"x&' }, '</a>'))
 
   expect(toMailHtml(tree, site, 'red')).toMatch(
-    /^<p [^>]+>&lt;b(?:>|&gt;) &amp;lt;<\/p><a class="link" href="https:\/\/example.org\/&quot;x&amp;" style="color:red;text-decoration:underline">&lt;\/a(?:>|&gt;)<\/a>$/,
+    /^<p [^>]+>&lt;b&gt; &amp;lt; &quot;&#39;<\/p><a class="link" href="https:\/\/example.org\/&quot;x&amp;" style="color:red;text-decoration:underline">&lt;\/a&gt;<\/a>$/,
   )
 })
 
@@ -60,13 +60,14 @@ it('keeps only the words of unlisted elements, and only listed attributes', () =
     h('script', '<i>'),
     h('constructor', 'a'),
     { type: 'comment', value: 'hidden' },
+    { type: 'raw', value: '<u>' },
     h('ol', { start: 0, id: 'x', style: 'color:red' }, h('li', { value: 3, onClick: 'x()' }, h('em', 'b'))),
     h('br', { id: 'y' }),
     h('a', { href: '#note' }, '1'),
     h('a', { href: '/back', dataFootnoteBackref: '' }, '↩'),
   )
 
-  expect(toMailHtml(tree, site).replace('&gt;', '>')).toBe(
-    '&lt;i>a<ol start="0" style="margin:0 0 16px;padding:0 0 0 24px"><li value="3" style="margin:0 0 4px"><em>b</em></li></ol><br>1',
+  expect(toMailHtml(tree, site)).toBe(
+    '&lt;i&gt;a<ol start="0" style="margin:0 0 16px;padding:0 0 0 24px"><li value="3" style="margin:0 0 4px"><em>b</em></li></ol><br>1',
   )
 })
