@@ -53,7 +53,7 @@ export type NotesInput = z.output<typeof notesForm>
 export const notesVisibility = z.enum(['draft', 'shared', 'published'])
 
 const topicPlace = z.object({
-  topicId: z.string(),
+  topicId: z.string().max(100),
   seen: notesVisibility.describe('The `visibility` that you read. Notes that have more readers by now aren’t saved.'),
 })
 const topicText = topicPlace.extend({
