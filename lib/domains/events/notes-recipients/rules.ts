@@ -29,54 +29,48 @@ export type PendingNotesEmails = RecipientCounts & {
   offer: SubscriberOffer | null
 }
 
-/**
- * Why someone who hasn't got an event's notes may get them. A `guest` had a seat or came. `waitlist`, `declined` and `asked` wait
- * for publishing. An organizer chose to email `added` subscribers.
- */
-type Reason = 'guest' | 'waitlist' | 'declined' | 'asked' | 'added'
+/** Why someone is due an event's notes. prisma/sql/notes-recipients.sql explains each. */
+type Reason = 'guest' | 'waitlist' | 'declined' | 'asked' | 'added' | 'addable'
 
-/** `mayBeAdded` is true for a subscriber who takes the notes unasked, and hasn't got them. */
-export type Recipient = { email: string; reasons: Reason[]; mayBeAdded: boolean }
-
-export type Recipients = { people: Recipient[]; isPublished: boolean }
+/** How many people have exactly these reasons. */
+export type Recipients = { reasons: Reason[]; count: number }
 
 const onlyIfPublished: Reason[] = ['waitlist', 'declined', 'asked']
 
-const hasAny = ({ reasons }: Recipient, ...wanted: Reason[]) => wanted.some((reason) => reasons.includes(reason))
-
-/** The subscribers who needn't be added, because they get the notes anyway. */
-export function listSubscribersReached({ people, isPublished }: Recipients): Recipient[] {
-  const getsEmail: Reason[] = isPublished ? ['guest', 'added', ...onlyIfPublished] : ['guest', 'added']
-  return people.filter((one) => one.mayBeAdded && hasAny(one, ...getsEmail))
+/** The reasons that bring an email while the notes have this audience. */
+export function reasonsForEmail(isPublished: boolean): Reason[] {
+  return isPublished ? ['guest', 'added', ...onlyIfPublished] : ['guest', 'added']
 }
 
-/** The one count that has this person, or null if they get no email. */
-function groupOf(one: Recipient, isPublished: boolean): keyof RecipientCounts | null {
-  if (hasAny(one, 'guest')) return 'guests'
+const hasAny = ({ reasons }: Recipients, ...wanted: Reason[]) => wanted.some((reason) => reasons.includes(reason))
 
-  const isAdded = one.mayBeAdded && hasAny(one, 'added')
+const totalOf = (due: Recipients[]) => due.reduce((total, { count }) => total + count, 0)
+
+/** The one count that has these people, or null if they get no email. */
+function groupOf(people: Recipients, isPublished: boolean): keyof RecipientCounts | null {
+  if (hasAny(people, 'guest')) return 'guests'
+
+  const isAdded = hasAny(people, 'added')
   if (isAdded && !isPublished) return 'added'
-  if (hasAny(one, ...onlyIfPublished)) return 'others'
+  if (hasAny(people, ...onlyIfPublished)) return 'others'
 
   return isAdded ? 'added' : null
 }
 
-export function recipientCountsOf({ people, isPublished }: Recipients): RecipientCounts {
-  const groups = people.map((one) => groupOf(one, isPublished))
-  const countOf = (group: keyof RecipientCounts) => groups.filter((given) => given === group).length
+export function recipientCountsOf(due: Recipients[], isPublished: boolean): RecipientCounts {
+  const countOf = (group: keyof RecipientCounts) =>
+    totalOf(due.filter((people) => groupOf(people, isPublished) === group))
 
   return { guests: countOf('guests'), others: countOf('others'), added: countOf('added') }
 }
 
-/**
- * Null if there is no one to add.
- * @param addable - how many subscribers may be added, including those who get the notes anyway
- */
-export function subscriberOfferOf(recipients: Recipients, addable: number): SubscriberOffer | null {
-  const count = addable - listSubscribersReached(recipients).length
-  if (count <= 0) return null
+/** Null if there is no one to add. */
+export function subscriberOfferOf(due: Recipients[], isPublished: boolean): SubscriberOffer | null {
+  const countMissed = (reaching: Reason[]) =>
+    totalOf(due.filter((people) => hasAny(people, 'addable') && !hasAny(people, ...reaching)))
 
-  return { count, ifPublished: addable - listSubscribersReached({ ...recipients, isPublished: true }).length }
+  const count = countMissed(reasonsForEmail(isPublished))
+  return count > 0 ? { count, ifPublished: countMissed(reasonsForEmail(true)) } : null
 }
 
 /** How many people get an email while the notes have this audience. */

@@ -1,31 +1,30 @@
 import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { hadSeatOrCame, takesThanks } from './store.ts'
-import { acceptsNotesSql } from './store-pending.ts'
+import { recipients } from './store.ts'
 
 // Who has been emailed an event's notes, and whether their link still works.
 
 /** `sharedAs` says why they may get a link to shared notes. It is null for someone who may get only published ones, or no email. */
 type Emailed = { email: string; hasOldLink: boolean; sharedAs: 'guest' | 'subscriber' | null }
 
-/** SQL: when the thank-you of RSVP `r` got its link. An email is written when it leaves, which an outage can delay. */
-const linkedAt = Prisma.sql`greatest(r."thankedAt", (
-  SELECT max(CASE WHEN mail_is_waiting(m) THEN 'infinity' ELSE m."sentAt" END) FROM "OutgoingMail" m
-   WHERE m."recipient" = p."email" AND m."kind" = 'event-thanks' AND m."payload"->>'rsvpId' = r."id"::text))`
-
-/** A row for each address, or only for the given one. While notes are shared, a link from before that doesn't work. */
+/**
+ * A row for each address, or only for the given one. While notes are shared, a link from before that doesn't work. A thank-you
+ * gets its link when it leaves, which an outage can delay.
+ */
 export function listEmailed(tx: Tx, eventId: string, email?: string): Promise<Emailed[]> {
+  const isWanted = email === undefined ? Prisma.sql`true` : Prisma.sql`"email" = ${email}`
+
   return tx.$queryRaw`
-    SELECT x."email", (max(x."at") < (SELECT "sharedAt" FROM "Notes" WHERE "eventId" = ${eventId}::uuid)) IS TRUE AS "hasOldLink",
-           min(x."sharedAs") AS "sharedAs"
-      FROM (SELECT p."email", ${linkedAt} AS "at", CASE WHEN ${hadSeatOrCame} AND ${takesThanks} THEN 'guest' END AS "sharedAs"
-              FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
-             WHERE e."id" = ${eventId}::uuid AND r."thankedAt" IS NOT NULL
+    SELECT "email", (max("at") < (SELECT "sharedAt" FROM "Notes" WHERE "eventId" = ${eventId}::uuid)) IS TRUE AS "hasOldLink",
+           min("as") FILTER (WHERE "id" IN (SELECT "id" FROM ${recipients}
+             WHERE "eventId" = ${eventId}::uuid AND "reason" IN ('guest', 'added') AND ${isWanted})) AS "sharedAs"
+      FROM (SELECT p."email", r."id", 'guest' AS "as", greatest(r."thankedAt", (
+                     SELECT max(CASE WHEN mail_is_waiting(m) THEN 'infinity' ELSE m."sentAt" END) FROM "OutgoingMail" m
+                      WHERE m."recipient" = p."email" AND m."kind" = 'event-thanks' AND m."payload"->>'rsvpId' = r."id"::text)) AS "at"
+              FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId" WHERE r."eventId" = ${eventId}::uuid AND r."thankedAt" IS NOT NULL
             UNION ALL
-            SELECT q."email", q."sentAt", CASE WHEN q."byOrganizer" AND ${acceptsNotesSql(Prisma.sql`q."email"`)} THEN 'subscriber' END
-              FROM "NotesRequest" q JOIN "Event" e ON e."id" = q."eventId"
-             WHERE e."id" = ${eventId}::uuid AND q."sentAt" IS NOT NULL) x
-     WHERE ${email === undefined ? Prisma.sql`true` : Prisma.sql`x."email" = ${email}`} GROUP BY x."email"`
+            SELECT "email", "id", 'subscriber', "sentAt" FROM "NotesRequest" WHERE "eventId" = ${eventId}::uuid AND "sentAt" IS NOT NULL) sent
+     WHERE ${isWanted} GROUP BY "email"`
 }
 
 const isDueNewLink = ({ hasOldLink, sharedAs }: Emailed) => hasOldLink && sharedAs !== null
