@@ -22,15 +22,9 @@ const visitorsPage = {
   event,
   preview: null,
   past: false,
-  over: false,
-  meetingIsOpen: false,
   gathering: { board: null },
   roles: [],
-  undo: null,
-  join: null,
-  remembered: null,
-  rsvpDraft: null,
-  resendDraft: null,
+  upcoming: {},
 }
 
 const stateOf = (change: object) => viewerStateOf({ ...visitorsPage, ...change } as unknown as EventPageData, actions)
@@ -49,14 +43,17 @@ describe('before the event', () => {
 
   it.each([
     ['a member', { actor: member, event: { ...event, mine: { state: 'going' } } }],
-    ['a remembered guest', { remembered: { state: 'waitlisted' } }],
+    ['a remembered guest', { upcoming: { remembered: { state: 'waitlisted' } } }],
   ])('shows %s their own RSVP first', (_who, change) => {
     expect(stateOf(change)).toMatchObject({ shortcut: null, summaryComesFirst: false, cardComesLast: false })
   })
 
-  it.each([{ query: { sent: '1' } }, { rsvpDraft: {} }, { resendDraft: {} }])('has no shortcut after %j', (change) => {
-    expect(stateOf(change)).toMatchObject({ shortcut: null, cardComesLast: false })
-  })
+  it.each([{ query: { sent: '1' } }, { upcoming: { rsvpDraft: {} } }, { upcoming: { resendDraft: {} } }])(
+    'has no shortcut after %j',
+    (change) => {
+      expect(stateOf(change)).toMatchObject({ shortcut: null, cardComesLast: false })
+    },
+  )
 
   it.each([
     [undefined, null],
@@ -88,21 +85,27 @@ describe('before the event', () => {
 })
 
 describe('while people meet', () => {
-  it.each([{ meetingIsOpen: true }, { gathering: { board: { live: true } } }])('is live with %j', (change) => {
-    expect(stateOf(change)).toMatchObject({ live: true, cardIsSecondChoice: true })
-  })
+  it.each([{ upcoming: { meetingIsOpen: true } }, { gathering: { board: { live: true } } }])(
+    'is live with %j',
+    (change) => {
+      expect(stateOf(change)).toMatchObject({ live: true, cardIsSecondChoice: true })
+    },
+  )
 
   it.each([
     ['board', { cardIsSecondChoice: true, card: { lacksCall: false } }],
     ['email-link', { cardIsSecondChoice: true, card: { lacksCall: true } }],
     ['get-link', { cardIsSecondChoice: false, card: { lacksCall: true } }],
   ])('ranks the RSVP card against Join of the kind %s', (kind, expected) => {
-    expect(stateOf({ meetingIsOpen: true, join: { kind } })).toMatchObject({ ...expected, cardComesLast: false })
+    expect(stateOf({ upcoming: { meetingIsOpen: true, join: { kind } } })).toMatchObject({
+      ...expected,
+      cardComesLast: false,
+    })
   })
 })
 
 describe('after the event', () => {
-  const past = { past: true, over: true }
+  const past = { past: true, upcoming: null }
 
   it('has no shortcut, and starts with the summary', () => {
     expect(stateOf(past)).toMatchObject({ shortcut: null, summaryComesFirst: true })

@@ -37,24 +37,24 @@ type ViewerProps = PageProp & { viewer: ViewerState }
 const longSummaryLength = 500
 
 export function WhenAndWhere({ page }: PageProp): ReactNode {
-  const { actor, event, eventForViewer, past, over, access } = page
-  const state = (event.mine ?? page.remembered)?.state
+  const { actor, event, eventForViewer, past, upcoming, access } = page
+  const state = (event.mine ?? upcoming?.remembered)?.state
 
   return (
     <>
       {event.status === 'cancelled' ? <CanceledNotice reason={event.cancelReason} /> : null}
       <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)}>
-        {over ? null : (
+        {upcoming ? (
           <a href={paths.eventCalendar(event.slug)} inert={page.preview !== null}>
             {t('Add to calendar')}
           </a>
-        )}
+        ) : null}
       </DateTimeRow>
       <LocationRow
         event={eventForViewer}
         past={past}
         hint={callLinkHintForViewer(eventForViewer, { state, access })}
-        map={!over}
+        map={upcoming !== null}
       />
       <ReadingRow reading={event.reading} />
     </>
@@ -106,8 +106,8 @@ export function NotesButton({ page: { event } }: PageProp): ReactNode {
 }
 
 /** After the event, the closed board has what was written, also before any notes are published. */
-export function ClosedBoardButton({ page: { event, over, gathering } }: PageProp): ReactNode {
-  if (!over || !hasNotesOnBoard(event, gathering.board)) return null
+export function ClosedBoardButton({ page: { event, upcoming, gathering } }: PageProp): ReactNode {
+  if (upcoming || !hasNotesOnBoard(event, gathering.board)) return null
 
   return (
     <p>
@@ -118,9 +118,9 @@ export function ClosedBoardButton({ page: { event, over, gathering } }: PageProp
 
 /** The link to the call, the door code, privacy and the deadline for RSVPs. */
 export function Details({ page }: PageProp): ReactNode {
-  const { event, access, join } = page
+  const { event, access, upcoming } = page
   // Once the meeting is open, Join takes the place of the link.
-  const shownAccess = access && join ? { ...access, joinUrl: null } : access
+  const shownAccess = access && upcoming?.join ? { ...access, joinUrl: null } : access
 
   const rows = [
     ...guestAccessRowsOf(shownAccess, event.slug),
@@ -131,8 +131,8 @@ export function Details({ page }: PageProp): ReactNode {
   return rows.length > 0 ? <LabeledDetailsList items={rows} /> : null
 }
 
-function deadlineRowsOf({ actor, event, over }: EventPageData): DetailRow[] {
-  if (!event.rsvpsUntil || over) return []
+function deadlineRowsOf({ actor, event, upcoming }: EventPageData): DetailRow[] {
+  if (!event.rsvpsUntil || !upcoming) return []
 
   const value = <Deadline until={event.rsvpsUntil} timeZone={event.timeZone} readerZone={timeZoneOfActor(actor)} />
   return [{ label: t('RSVP by'), value }]
@@ -152,12 +152,13 @@ export function Summary({ page: { event, summary } }: PageProp): ReactNode {
 
 /** The RSVP card. Below it, a member may be offered future events. */
 export function Rsvp({ page, viewer }: ViewerProps): ReactNode {
-  const { actor, event, query } = page
+  const { actor, event, query, upcoming } = page
+  const onlineInstead = viewer.card.sent ? null : upcoming?.onlineInstead
 
   return (
     <div
       // A member's press leads here, unless it gave them Join, which must then stay in sight at the top.
-      id={page.join && query.said === 'yes' ? undefined : 'answer'}
+      id={upcoming?.join && query.said === 'yes' ? undefined : 'answer'}
       inert={page.preview !== null}
       className={cx(
         'grid scroll-mt-24 gap-3 lg:scroll-mt-96',
@@ -169,7 +170,7 @@ export function Rsvp({ page, viewer }: ViewerProps): ReactNode {
       {actor.kind === 'member' && event.moderates ? (
         <StillModerating giveBack={giveBack} actor={actor} event={event} email={actor.email} />
       ) : null}
-      {page.onlineInstead && !viewer.card.sent ? <WayToJoinOnline slug={event.slug} way={page.onlineInstead} /> : null}
+      {onlineInstead ? <WayToJoinOnline slug={event.slug} way={onlineInstead} /> : null}
       {actor.kind === 'member' && viewer.offersFutureEvents ? (
         <FutureEventsOffer eventId={event.id} email={actor.email} path={paths.event(event.slug)} chose={query.chose} />
       ) : null}
@@ -177,7 +178,7 @@ export function Rsvp({ page, viewer }: ViewerProps): ReactNode {
   )
 }
 
-export function GettingThere({ page: { directions, venuePhoto } }: PageProp): ReactNode {
+export function GettingThere({ directions, venuePhoto }: NonNullable<EventPageData['upcoming']>): ReactNode {
   if (!directions && !venuePhoto) return null
 
   return (
@@ -197,7 +198,7 @@ export function Roles({ page, viewer }: ViewerProps): ReactNode {
         event={page.event}
         roles={roles}
         actions={viewer.mayTakeRoles ? { claim, giveBack, showName } : null}
-        over={page.over}
+        over={!page.upcoming}
         showsAvatars={page.gathering.showsAvatars}
       />
     </Section>

@@ -62,11 +62,12 @@ export default async function EventPage({ params, searchParams }: Props): Promis
 
   const page = await loadEventPage(actor, found, query)
   // The code's step and the form as it was sent are this browser's alone, so no cache may keep the page.
-  if (page.code || query.sent === '1' || query.again) setTokenPagePrivacyHeaders()
+  if (page.upcoming?.code || query.sent === '1' || query.again) setTokenPagePrivacyHeaders()
 
   const viewer = viewerStateOf(page, { rsvp: saveSeat, cancel: cancelSeat, undo: undoCancel })
-  const { event, site, preview, past, over, join, gathering, fromEarlierEvents } = page
-  const lastTime = fromEarlierEvents?.lastTime
+  const { event, site, preview, past, gathering, upcoming } = page
+  const join = upcoming?.join ?? null
+  const lastTime = upcoming?.fromEarlierEvents?.lastTime
 
   return (
     <Page tight>
@@ -97,16 +98,16 @@ export default async function EventPage({ params, searchParams }: Props): Promis
         <TopicsSoFar
           board={gathering.board}
           slug={event.slug}
-          past={over}
-          waiting={fromEarlierEvents?.waiting}
+          past={!upcoming}
+          waiting={upcoming?.fromEarlierEvents?.waiting}
           popular={site.topics}
         />
-        <GettingThere page={page} />
+        {upcoming ? <GettingThere {...upcoming} /> : null}
         <Roles page={page} viewer={viewer} />
         <Links page={page} />
-        {over ? <Subscribe page={page} /> : null}
+        {upcoming ? null : <Subscribe page={page} />}
       </EventPageLayout>
-      {over ? null : <LoadWhenIdle files={boardPageFiles()} />}
+      {upcoming ? <LoadWhenIdle files={boardPageFiles()} /> : null}
     </Page>
   )
 }

@@ -20,18 +20,19 @@ export type ViewerState = {
 
 /** Decides the viewer's state from the loaded data alone. `actions` are only handed on to the RSVP card. */
 export function viewerStateOf(page: EventPageData, actions: MemberRsvpActions): ViewerState {
-  const { actor, preview, join, query } = page
+  const { actor, preview, upcoming, query } = page
+  const join = upcoming?.join ?? null
   const card = rsvpCardOf(page, actions)
   const { isNew: mayRsvp, title } = rsvpCardState(card)
 
-  const live = page.meetingIsOpen || page.gathering.board?.live === true
+  const live = upcoming?.meetingIsOpen || page.gathering.board?.live === true
   const shortcut = mayRsvp && !hasJustSentForm(page) ? shortcutToForm(title) : null
 
   return {
     card,
     live,
     shortcut,
-    summaryComesFirst: (mayRsvp && !page.code) || page.over,
+    summaryComesFirst: !upcoming || (mayRsvp && !upcoming.code),
     cardComesLast: shortcut !== null && join === null,
     cardIsSecondChoice: (live || join !== null) && join?.kind !== 'get-link',
     offersFutureEvents: query.said === 'yes' || Boolean(query.chose),
@@ -39,8 +40,8 @@ export function viewerStateOf(page: EventPageData, actions: MemberRsvpActions): 
   }
 }
 
-function hasJustSentForm({ query, code, rsvpDraft, resendDraft }: EventPageData): boolean {
-  return Boolean(query.sent || code || rsvpDraft || resendDraft)
+function hasJustSentForm({ query, upcoming }: EventPageData): boolean {
+  return Boolean(query.sent || upcoming?.code || upcoming?.rsvpDraft || upcoming?.resendDraft)
 }
 
 /** A phone's first screen has no room for the RSVP form, so a button links to the form below the description. */
@@ -49,28 +50,28 @@ function shortcutToForm(cardTitle: string): ViewerState['shortcut'] {
 }
 
 function rsvpCardOf(page: EventPageData, actions: MemberRsvpActions): RsvpCardProps {
-  const { join, query } = page
+  const { upcoming, query } = page
 
   return {
     event: page.event,
     board: page.gathering.board,
     past: page.past,
     member: memberOf(page, actions),
-    remembered: page.remembered,
-    draft: page.rsvpDraft,
-    againDraft: page.resendDraft,
-    lacksCall: join?.kind === 'get-link' || join?.kind === 'email-link',
+    remembered: upcoming?.remembered ?? null,
+    draft: upcoming?.rsvpDraft ?? null,
+    againDraft: upcoming?.resendDraft ?? null,
+    lacksCall: upcoming?.join?.kind === 'get-link' || upcoming?.join?.kind === 'email-link',
     sent: sentEmailOf(page),
-    sentTo: page.sentTo,
-    code: page.code,
+    sentTo: upcoming?.sentTo ?? null,
+    code: upcoming?.code ?? null,
     later: query.said === 'later',
-    mailbox: page.mailbox,
+    mailbox: upcoming?.mailbox ?? null,
   }
 }
 
 /** Null for a visitor, and for an organizer who previews a draft. */
 function memberOf(page: EventPageData, actions: MemberRsvpActions): RsvpCardProps['member'] {
-  const { actor } = page
+  const { actor, upcoming } = page
   if (actor.kind !== 'member' || page.preview) return null
 
   return {
@@ -78,17 +79,17 @@ function memberOf(page: EventPageData, actions: MemberRsvpActions): RsvpCardProp
     email: actor.email,
     acts: actions,
     subscribed: page.subscribed ?? false,
-    nameChoice: page.nameChoice,
-    link: page.rsvpLink,
+    nameChoice: upcoming?.nameChoice ?? null,
+    link: upcoming?.rsvpLink ?? null,
     // The roles that the member would lose by canceling. Moderators keep their role.
     roles: page.roles.flatMap(({ role, mine }) => (mine && role !== 'moderator' ? [role] : [])),
-    undo: page.undo,
-    declined: page.declined,
+    undo: upcoming?.undo ?? null,
+    declined: upcoming?.declined ?? null,
   }
 }
 
-function sentEmailOf({ query: { sent }, code }: EventPageData): RsvpCardProps['sent'] {
-  if (code) return 'request'
+function sentEmailOf({ query: { sent }, upcoming }: EventPageData): RsvpCardProps['sent'] {
+  if (upcoming?.code) return 'request'
   if (sent === undefined) return null
 
   return sent === 'link' || sent === 'other' ? sent : 'request'
