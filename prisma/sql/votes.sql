@@ -1,8 +1,9 @@
 -- The participants' votes that count for a topic, as in `countedBallotOf` (lib/domains/board/model/topic-order.ts).
-CREATE FUNCTION counted_votes(board uuid, topic uuid) RETURNS int LANGUAGE sql STABLE
-  RETURN (SELECT coalesce(sum(v."votes"), 0)::int
+CREATE FUNCTION counted_votes(board uuid, topic uuid) RETURNS int LANGUAGE sql STABLE AS $$
+  SELECT coalesce(sum(v."votes"), 0)::int
     FROM "Vote" v JOIN "Participant" p ON p."boardId" = v."boardId" AND p."id" = v."participantId"
-    WHERE v."boardId" = board AND v."topicId" = topic AND (NOT p."hadCanceled" OR p."attended" OR p."attendedEarly"));
+    WHERE v."boardId" = board AND v."topicId" = topic AND (NOT p."hadCanceled" OR p."attended" OR p."attendedEarly")
+$$;
 
 -- Tells a board that leaves out votes when a canceled guest is back, whichever command brought them back.
 CREATE FUNCTION guest_returned() RETURNS trigger LANGUAGE plpgsql AS $$

@@ -5,7 +5,11 @@ CREATE OR REPLACE FUNCTION public.counted_votes(board uuid, topic uuid)
  RETURNS integer
  LANGUAGE sql
  STABLE
-RETURN (SELECT (COALESCE(sum(v.votes), (0)::bigint))::integer AS "coalesce" FROM ("Vote" v JOIN "Participant" p ON (((p."boardId" = v."boardId") AND (p.id = v."participantId")))) WHERE ((v."boardId" = counted_votes.board) AND (v."topicId" = counted_votes.topic) AND ((NOT p."hadCanceled") OR p.attended OR p."attendedEarly")));
+AS $function$
+  SELECT coalesce(sum(v."votes"), 0)::int
+    FROM "Vote" v JOIN "Participant" p ON p."boardId" = v."boardId" AND p."id" = v."participantId"
+    WHERE v."boardId" = board AND v."topicId" = topic AND (NOT p."hadCanceled" OR p."attended" OR p."attendedEarly")
+$function$;
 
 CREATE OR REPLACE FUNCTION public.guest_returned()
  RETURNS trigger

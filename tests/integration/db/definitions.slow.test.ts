@@ -13,6 +13,12 @@ it('has migrations for all of prisma/schema and prisma/sql, and for nothing else
   expect(await diffSchema(await emptyDatabase()), 'npm run db:diff writes the missing migration').toBeNull()
 })
 
+it('gives each function its body as a text, since PostgreSQL 13 reads no other', () => {
+  const heads = files.flatMap(([, sql]) => sql.match(/^CREATE FUNCTION [^$';]*/gm) ?? [])
+  expect(heads.length).toBeGreaterThan(50)
+  expect(heads.filter((head) => /\bRETURN\b|\bBEGIN ATOMIC\b/.test(head))).toEqual([])
+})
+
 it('indexes exactly the kinds that the search lists', () => {
   const indexed = files.flatMap(([, sql]) => [...sql.matchAll(/item\."kind" := '(\w+)'/g)].map(([, kind]) => kind))
   expect(new Set(indexed)).toEqual(new Set(itemKinds.flatMap(indexKindValuesOf)))
