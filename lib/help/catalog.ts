@@ -12,14 +12,17 @@ import { type HelpSection, sectionsOf, splitAtHeadings } from './sections.ts'
 /** A page as docs/README.md lists it. */
 type ListedPage = { href: string; title: string }
 
+type Group<Page> = { id: string; heading: string; pages: Page[] }
+
 type Readers = 'organizers' | 'operators' | 'developers'
-type Lists = Record<'organizers' | 'operators', ListedPage[]>
+type Lists = { organizers: Group<ListedPage>[]; operators: ListedPage[] }
 
 export type OrganizersPage = ListedPage & { tasks: HelpSection[] }
+export type OrganizersGroup = Group<OrganizersPage>
 
 /** What Help's first page shows, and its search. */
 export type HelpCatalog = {
-  organizersPages: OrganizersPage[]
+  organizersGroups: OrganizersGroup[]
   /** What docs/README.md says before its first list. */
   introduction: Root
   /** Its lists for operators and developers. */
@@ -57,21 +60,23 @@ async function buildCatalog(): Promise<HelpCatalog> {
     )
   }
 
-  const organizersPages = lists.organizers.map((page) => ({ ...page, tasks: tasksByPage.get(page.href) ?? [] }))
-  return { ...index, organizersPages, search }
+  const withTasks = (page: ListedPage) => ({ ...page, tasks: tasksByPage.get(page.href) ?? [] })
+  const organizersGroups = lists.organizers.map((group) => ({ ...group, pages: group.pages.map(withTasks) }))
+
+  return { ...index, organizersGroups, search }
 }
 
-/** Reads docs/README.md. `lists` has its pages for organizers and operators. */
+/** Reads docs/README.md. `lists` has its pages for organizers and operators. Only the organizers' list has subheadings. */
 function readManualIndex(): Pick<HelpCatalog, 'introduction' | 'otherLists'> & { lists: Lists } {
   const [introduction, ...parts] = splitAtHeadings(getHelpPage('README')?.tree ?? rootOf([]), '')
-  const forOrganizers = parts.find(({ id }) => id === 'for-organizers')
+  const groups = parts.filter(({ level }) => level === 3)
   const forOperators = parts.find(({ id }) => id === 'for-operators')
-  const others = parts.filter((list) => list !== forOrganizers)
+  const others = parts.filter(({ id, level }) => level === 2 && id !== 'for-organizers')
 
   return {
     introduction: rootOf(introduction?.nodes ?? []),
     lists: {
-      organizers: listedPagesOf(rootOf(forOrganizers?.nodes ?? [])),
+      organizers: groups.map(({ id, heading, nodes }) => ({ id, heading, pages: listedPagesOf(rootOf(nodes)) })),
       operators: listedPagesOf(rootOf(forOperators?.nodes ?? [])),
     },
     otherLists: others.map(({ heading, nodes }) => ({ heading, tree: rootOf(nodes) })),
@@ -93,7 +98,7 @@ function listedPagesOf(list: Root): ListedPage[] {
 }
 
 function readersOf(href: string, lists: Lists): Readers {
-  if (lists.organizers.some((page) => page.href === href)) return 'organizers'
+  if (lists.organizers.flatMap(({ pages }) => pages).some((page) => page.href === href)) return 'organizers'
 
   return lists.operators.some((page) => page.href === href) ? 'operators' : 'developers'
 }

@@ -1,7 +1,8 @@
 import MiniSearch, { type SearchResult } from 'minisearch'
 import { cutAtWord } from '#lib/text/unicode'
 import type { HelpSection } from './sections.ts'
-import { indexedWordsOf, termOf, termsOf, typedWordsOf } from './terms.ts'
+import { indexedWordsOf, synonymsOf, termOf, termsOf, typedWordsOf } from './terms.ts'
+import { Vocabulary } from './vocabulary.ts'
 
 /** Tasks and rules are on the organizers' pages. The other kinds name who a page is for. */
 export type FindableSection = HelpSection & { kind: 'task' | 'rule' | 'operators' | 'developers' }
@@ -13,30 +14,30 @@ const minForDevelopers = 3
 const excerptLength = 160
 const weightOfKind = { task: 3, rule: 1.25, operators: 0.5, developers: 0.5 }
 
-/** Searches the sections of the manual, in memory. A word that the manual lacks may be the beginning of one, or have a typo. */
+/** Searches the sections of the manual, in memory. */
 export class HelpSearch {
   readonly #sections: FindableSection[] = []
-  readonly #terms = new Set<string>()
+  readonly #vocabulary = new Vocabulary()
   readonly #index = new MiniSearch({
-    fields: ['heading', 'pageTitle', 'text'],
+    fields: ['heading', 'synonyms', 'pageTitle', 'text'],
     tokenize: indexedWordsOf,
     processTerm: termOf,
   })
 
   add(sections: readonly FindableSection[]): void {
     for (const section of sections) {
-      this.#index.add({ ...section, id: this.#sections.length })
+      const synonyms = synonymsOf(section.href)
+
+      this.#index.add({ ...section, synonyms, id: this.#sections.length })
       this.#sections.push(section)
-      for (const term of termsOf(`${section.heading} ${section.text}`)) this.#terms.add(term)
+      this.#vocabulary.add(`${section.heading} ${synonyms} ${section.text}`)
     }
   }
 
   find(typed: string): HelpResult[] {
-    const words = typedWordsOf(typed)
+    const words = typedWordsOf(typed).map((word) => this.#vocabulary.meaningOf(word))
     const termCount = new Set(words.flatMap((word) => termOf(word) ?? [])).size
     const matches = this.#index.search(words.join(' '), {
-      prefix: (term) => !this.#terms.has(term) && term.length > 2,
-      fuzzy: (term) => (this.#terms.has(term) ? 0 : allowedEditsOf(term)),
       boost: { heading: 2 },
       boostDocument: (id) => weightOfKind[this.#sections[id]?.kind ?? 'developers'],
     })
@@ -61,22 +62,16 @@ function withDevelopersLast<Found extends { section: FindableSection }>(ranked: 
   return [...others, ...forDevelopers.slice(0, Math.max(minForDevelopers, maxResults - others.length))]
 }
 
-/** Two swapped letters count as two edits. */
-function allowedEditsOf({ length }: string): number {
-  if (length > 6) return 2
-  return length > 4 ? 1 : 0
-}
-
-const ranks = { taskByHeading: 0, ruleOrPageByHeading: 1, taskByText: 2, rest: 3 }
+const ranks = { taskByHeading: 0, ruleOrPageByHeading: 1, bySynonym: 2, taskByText: 3, rest: 4 }
 
 /** Only a section that has all `termCount` typed terms comes before the rest. */
-function rankOf({ kind, heading, pageTitle }: FindableSection, foundTerms: string[], termCount: number): number {
+function rankOf({ href, kind, heading, pageTitle }: FindableSection, foundTerms: string[], termCount: number): number {
   const isTechnical = kind === 'operators' || kind === 'developers'
   if (foundTerms.length < termCount || (isTechnical && heading !== pageTitle)) return ranks.rest
 
-  const ofHeading = termsOf(heading)
-  const isInHeading = foundTerms.every((term) => ofHeading.some((word) => word.startsWith(term)))
-  if (isInHeading) return kind === 'task' ? ranks.taskByHeading : ranks.ruleOrPageByHeading
+  const hasAll = (text: string) => new Set(foundTerms).isSubsetOf(new Set(termsOf(text)))
+  if (hasAll(heading)) return kind === 'task' ? ranks.taskByHeading : ranks.ruleOrPageByHeading
+  if (hasAll(`${heading} ${synonymsOf(href)}`)) return ranks.bySynonym
 
   return kind === 'task' ? ranks.taskByText : ranks.rest
 }

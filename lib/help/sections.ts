@@ -12,7 +12,7 @@ export type HelpSection = {
   hasSteps: boolean
 }
 
-type Part = { id: string; heading: string; nodes: RootContent[] }
+type Part = { id: string; heading: string; level: number; nodes: RootContent[] }
 
 /** `page` is the page's name, as in its address. Leaves out a heading without text of its own, such as “Rules”. */
 export function sectionsOf(page: string, { title, tree }: HelpPage): HelpSection[] {
@@ -29,11 +29,12 @@ export function sectionsOf(page: string, { title, tree }: HelpPage): HelpSection
 
 /** The first part is what stands before any heading. */
 export function splitAtHeadings(tree: Root, title: string): Part[] {
-  const parts: Part[] = [{ id: '', heading: title, nodes: [] }]
+  const parts: Part[] = [{ id: '', heading: title, level: 1, nodes: [] }]
 
   for (const node of tree.children) {
     const isHeading = node.type === 'element' && /^h[2-6]$/.test(node.tagName)
-    if (isHeading) parts.push({ id: String(node.properties.id), heading: textOf(node), nodes: [] })
+    if (isHeading)
+      parts.push({ id: String(node.properties.id), heading: textOf(node), level: Number(node.tagName[1]), nodes: [] })
     else parts.at(-1)?.nodes.push(node)
   }
 

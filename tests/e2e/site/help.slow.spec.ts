@@ -9,6 +9,8 @@ test.use({ javaScriptEnabled: false, viewport: { width: 390, height: 664 } })
 
 test('a visitor finds a task in Help, on a phone without JavaScript', async ({ page }) => {
   await page.goto(paths.help())
+  await expect(page.getByRole('link', { name: 'Start your community' })).toBeInViewport()
+  await page.getByRole('link', { name: 'Each event' }).click()
   await expect(page.getByRole('link', { name: 'Cancel or remove an event' })).toBeInViewport()
   await expect(page.getByRole('link', { name: 'Going online' })).toBeHidden()
   await page.getByText('For operators').click()

@@ -1,6 +1,7 @@
 import { beforeAll, expect, it } from 'vitest'
 import { getHelpCatalog, type HelpCatalog } from '#lib/help/catalog'
 import { listManualFiles } from '#lib/help/files'
+import { synonymsByTask } from '#lib/help/terms'
 
 let catalog: HelpCatalog
 /** How often other work got a turn while the catalog was built. */
@@ -25,12 +26,34 @@ it('reads the manual once, a page at a time', async () => {
   expect(turns).toBeGreaterThanOrEqual(pages.length)
 })
 
-it('takes the organizers’ tasks from the headings with steps', () => {
-  const tasks = catalog.organizersPages.flatMap((page) => page.tasks.map(({ heading }) => heading))
+const organizersPages = () => catalog.organizersGroups.flatMap(({ pages }) => pages)
 
-  expect(tasks.slice(0, 3)).toEqual(['Create an event', 'Copy an event', 'Move or change an event'])
+it('groups the organizers’ pages in the order of use', () => {
+  expect(catalog.organizersGroups.map(({ heading, pages }) => [heading, pages[0]?.title])).toEqual([
+    ['Getting started', 'Your community'],
+    ['Each event', 'Events'],
+    ['The archive', 'Library'],
+    ['Administration', 'Offers'],
+  ])
+})
+
+it('has synonyms only for tasks that exist', () => {
+  const hrefs = organizersPages().flatMap((page) => page.tasks.map(({ href }) => href))
+
+  expect(Object.keys(synonymsByTask).filter((task) => !hrefs.includes(`/help/${task}`))).toEqual([])
+})
+
+it('takes the organizers’ tasks from the headings with steps', () => {
+  const tasks = organizersPages().flatMap((page) => page.tasks.map(({ heading }) => heading))
+
+  expect(tasks.slice(0, 3)).toEqual([
+    'Start your community',
+    'Change your logo, color and words',
+    'Set the language and time zone',
+  ])
+  expect(tasks).toContain('Create an event')
   expect(tasks).toContain('Can I choose who comes?')
-  expect(catalog.organizersPages.filter((page) => page.tasks.length === 0)).toEqual([])
+  expect(organizersPages().filter((page) => page.tasks.length === 0)).toEqual([])
   // A rule, a step of the tour, and an operator's task.
   for (const heading of ['Waitlist', 'Moderate', 'Upgrades']) expect(tasks).not.toContain(heading)
   expect(catalog.otherLists.map(({ heading }) => heading)).toEqual(['For operators', 'For developers'])
@@ -67,7 +90,34 @@ it.each([
   ['send recap email', 'notes#publish-the-notes'],
   ['login email never came', 'questions#a-guest-got-no-email'],
   ['are votes anonymous', 'board#set-the-votes-and-minutes'],
+  ['email everyone', 'emails#write-to-subscribers'],
+  ['monthly meeting', 'events#start-a-series'],
+  ['venue', 'events#move-or-change-an-event'],
+  ['feedback', 'events#see-who-came'],
+  ['add a member', 'community#add-a-member-or-subscriber'],
+  ['banner', 'events#add-a-cover'],
+  ['ban a spammer', 'community#block-someone'],
 ])('answers “%s” with %s', (typed, section) => expect(firstThree(typed)[0]).toBe(section))
+
+it.each(['organizer', 'moderator', 'subscriber', 'reminder', 'capacity', 'announcement'])(
+  'finds “%s” with any one letter left out',
+  (word) => {
+    const typos = [...word].map((_, at) => word.slice(0, at) + word.slice(at + 1))
+
+    expect(firstThree(word)).not.toEqual([])
+    expect(typos.filter((typo) => firstThree(typo).join() !== firstThree(word).join())).toEqual([])
+  },
+)
+
+it.each([
+  ['invitaion', 'invitation'],
+  ['invtation', 'invitation'],
+  ['add an orgnizer', 'add an organizer'],
+  ['subscri', 'subscribers'],
+])('gives “%s” the results of “%s”', (typed, meant) => {
+  expect(firstThree(meant)).not.toEqual([])
+  expect(catalog.search.find(typed)).toEqual(catalog.search.find(meant))
+})
 
 it('puts a task before the rule about it', () => expect(firstThree('waitlist')[1]).toBe('guests#waitlist'))
 
