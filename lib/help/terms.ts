@@ -19,8 +19,8 @@ const otherWordings: [RegExp, string][] = [
   [/\blog[ -]?(in|out)\b/g, 'sign $1'],
 ]
 
-/** What people also call a task, by its page and anchor. These words find it almost as well as its heading does. */
-export const synonymsByTask: Record<string, string> = {
+/** What people also call a section, by its page and anchor. These words find it almost as well as its heading does. */
+export const synonymsBySection: Record<string, string> = {
   'events#create-an-event': 'post next meetup meeting',
   'events#copy-an-event': 'duplicate reuse earlier template',
   'events#move-or-change-an-event': 'edit date start time zone venue location address description call link',
@@ -29,9 +29,9 @@ export const synonymsByTask: Record<string, string> = {
   'events#change-a-series': 'edit all future dates recurring event stop repeating',
   'events#give-someone-a-role': 'assign moderator facilitator note-taker host speaker',
   'events#add-a-cover': 'event picture image photo banner',
-  'events#give-directions-or-a-passcode': 'venue entrance parking door code',
   'events#see-who-came': 'statistics attendance no-shows feedback',
   'events#calendars-and-feeds': 'subscribe Google Outlook Apple iCal',
+  'events#event-settings': 'venue directions entrance parking door code passcode RSVP deadline plus-ones',
   'guests#save-a-seat': 'RSVP register sign up',
   'guests#limit-the-seats': 'set capacity maximum number how many people can come all spots taken full',
   'guests#ask-guests-questions': 'custom fields RSVP form dietary needs sign up',
@@ -42,6 +42,7 @@ export const synonymsByTask: Record<string, string> = {
   'emails#invite-your-subscribers': 'announce event mailing list',
   'emails#write-to-guests': 'email update all attendees running late',
   'emails#write-to-subscribers': 'send email everyone newsletter announcement whole mailing list',
+  'emails#turn-reminders-on-or-off': 'automatic before event',
   'board#run-the-hour': 'start board moderate facilitate Lean Coffee',
   'board#propose-a-topic': 'add suggest idea question card',
   'board#hide-or-remove-a-topic': 'delete rude offensive spam',
@@ -58,7 +59,7 @@ export const synonymsByTask: Record<string, string> = {
   'import#import-people': 'bring members contacts mailing list spreadsheet another tool',
   'import#leaving-luma-or-meetup': 'migrate group bring members over',
   'breaks-and-handovers#take-a-break': 'pause recurring event summer holidays',
-  'breaks-and-handovers#hand-over': 'transfer ownership step down as admin',
+  'breaks-and-handovers#hand-over': 'transfer ownership step down',
   'privacy#delete-a-persons-data': 'erase member account personal',
   'library#add-a-resource': 'save link article book video reading list category',
   'library#tidying-up': 'tag retype delete many entries bulk',
@@ -66,7 +67,7 @@ export const synonymsByTask: Record<string, string> = {
   'export#export-your-community': 'download data list members subscribers',
 }
 
-export const synonymsOf = (href: string): string => synonymsByTask[href.replace(`${paths.help()}/`, '')] ?? ''
+export const synonymsOf = (href: string): string => synonymsBySection[href.replace(`${paths.help()}/`, '')] ?? ''
 
 const wordsOf = (text: string): string[] => fold(text).match(/[\p{L}\p{N}]+/gu) ?? []
 

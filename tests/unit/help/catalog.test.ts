@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest'
 import { getHelpCatalog, type HelpCatalog } from '#lib/help/catalog'
 import { listManualFiles } from '#lib/help/files'
-import { synonymsByTask } from '#lib/help/terms'
+import { synonymsBySection } from '#lib/help/terms'
 
 let catalog: HelpCatalog
 /** How often other work got a turn while the catalog was built. */
@@ -37,10 +37,10 @@ it('groups the organizers’ pages in the order of use', () => {
   ])
 })
 
-it('has synonyms only for tasks that exist', () => {
-  const hrefs = organizersPages().flatMap((page) => page.tasks.map(({ href }) => href))
+it('has synonyms only for sections that they find', () => {
+  const isFound = ([section, synonyms]: [string, string]) => firstThree(synonyms).includes(section)
 
-  expect(Object.keys(synonymsByTask).filter((task) => !hrefs.includes(`/help/${task}`))).toEqual([])
+  expect(Object.entries(synonymsBySection).filter((entry) => !isFound(entry))).toEqual([])
 })
 
 it('takes the organizers’ tasks from the headings with steps', () => {
