@@ -1,15 +1,17 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import type { z } from 'zod'
+import { z } from 'zod'
 import { ListSearchForm } from '#components/search/list-search-form.tsx'
 import { choicesBody } from '#domains/events/changes/schema'
 import { coverAndVenueBody } from '#domains/events/changes/schema-cover-venue'
 import { walkInBody } from '#domains/events/check-in/schema'
+import { settingFields } from '#domains/events/schema-settings'
 import { withRowInput } from '#domains/events/schema-with'
+import { notesBody } from '#domains/notes/schema'
 import { offerBody } from '#domains/people/offers/schema'
 import { signInCodeBody } from '#domains/people/person/schema'
-import { entryBody } from '#domains/resources/library/schema'
+import { entryBody, resourceBody } from '#domains/resources/library/schema'
 
 const pasted = '1'.repeat(3_000)
 
@@ -24,6 +26,17 @@ it.each<[string, string, z.ZodType]>([
   ['sources', 'A source can have up to 200 characters, plus its link.', entryBody],
 ])('refuses too much text in %s: %s', (field, message, schema) => {
   const { error } = schema.safeParse({ kind: 'host', [field]: pasted })
+  expect(error?.issues.filter(({ path }) => path[0] === field)).toMatchObject([{ message }])
+})
+
+it.each<[string, number, string, z.ZodType]>([
+  ['came', 100_001, 'Enter a number up to 100,000.', notesBody],
+  ['came', 0, 'The minimum is 1.', notesBody],
+  ['capacity', 100_001, 'Enter a number up to 100,000.', z.object(settingFields)],
+  ['year', 2101, 'The year can be 100 to 2100.', resourceBody],
+  ['year', 99, 'The year can be 100 to 2100.', resourceBody],
+])('names the limit when %s is %d', (field, value, message, schema) => {
+  const { error } = schema.safeParse({ [field]: value })
   expect(error?.issues.filter(({ path }) => path[0] === field)).toMatchObject([{ message }])
 })
 

@@ -59,11 +59,12 @@ const integerUpTo = (most: number, error = tLater('Enter a number from 0 to {max
 /** A number of plus-ones: a guest's own, or an event's limit. */
 export const plusOnes = integerUpTo(20)
 
+const maxSeats = 100_000
 const seats = z.coerce
   .number({ error: tLater('Enter a number.') })
   .int({ error: tLater('Enter a whole number.') })
   .min(1, { error: tLater('Enter at least 1 seat.') })
-  .max(100_000, { error: tLater('Enter a smaller number of seats.') })
+  .max(maxSeats, { error: tLater('Enter a number up to {max, number}.', { max: maxSeats }) })
 
 /** The definition of a setting for how many people a role needs. */
 function roleHeadcountSetting(name: LazyText) {

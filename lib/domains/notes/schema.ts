@@ -6,6 +6,7 @@ import { maxPhotoAltLength } from '#lib/text/text-length'
 import { t, tField, tLater } from '#lib/translation/t'
 
 export const maxPhotos = 24
+const maxHeadCount = 100_000
 
 const clearableField = <T extends z.ZodType>(schema: T) =>
   clearable(schema).describe('Null or an empty string removes the saved value. Omit the field to keep it.')
@@ -30,8 +31,8 @@ export const notesBody = z.object({
     z.coerce
       .number({ error: wholeNumberMessage })
       .int({ error: wholeNumberMessage })
-      .min(1, { error: wholeNumberMessage })
-      .max(100_000, { error: wholeNumberMessage }),
+      .min(1, { error: tLater('The minimum is {min, number}.', { min: 1 }) })
+      .max(maxHeadCount, { error: tLater('Enter a number up to {max, number}.', { max: maxHeadCount }) }),
   ),
   board: z
     .object({ notesHidden: z.boolean().exactOptional(), chathamHouse: z.boolean().exactOptional() })

@@ -1,10 +1,15 @@
 import { z } from 'zod'
 import { asWebUrl } from '#lib/markdown/urls'
 import { hasVisibleText, label, optional, prose, tagList, webAddress } from '#lib/text/schemas'
-import { tField, tLater } from '#lib/translation/t'
+import { t, tField, tLater } from '#lib/translation/t'
 import { maxOtherNames, type ResourceFieldName } from './rules-fields.ts'
 import { type ResourceKind, resourceKindOrder } from './view.ts'
 import { entryKindOrder } from './view-library-page.ts'
+
+// Two digits are more likely a shortened year.
+const years = { least: 100, most: 2100 }
+const yearField = tField('The year')
+const yearRangeMessage = () => t('{field} can be {least} to {most}.', { field: yearField(), ...years })
 
 const linesOf = (text: string) =>
   text
@@ -87,9 +92,8 @@ export const resourceBody = z.object({
     z.coerce
       .number({ error: tLater('Enter the year as a number.') })
       .int({ error: tLater('Enter the year as a number.') })
-      // Two digits are more likely a shortened year.
-      .min(100, { error: tLater('Enter a later year.') })
-      .max(2100, { error: tLater('Enter an earlier year.') }),
+      .min(years.least, { error: yearRangeMessage })
+      .max(years.most, { error: yearRangeMessage }),
   ),
   line: prose(tField('The sentence'), 300, 'one').default(''),
   tags: tagList.default([]),
