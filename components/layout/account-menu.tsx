@@ -30,23 +30,24 @@ export function AccountMenu({ name, links }: { name: string; links: readonly Men
       )
   }
   const toggle = (event: MouseEvent<HTMLElement>): void => {
-    const details = event.currentTarget.closest('details')
-    if (!ready || details?.open) return
+    const showsPlainList = event.currentTarget.closest('details')?.open && !open
+    if (!ready || showsPlainList) return
+
     event.preventDefault()
     setOpen(!wasOpen.current)
   }
   return (
-    <details className="account">
+    // A summary tells screen readers whether its `<details>` is open, whatever `aria-expanded` says.
+    <details className="account" open={open}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: a summary is the browser’s own control */}
-      {/* biome-ignore lint/a11y/useAriaPropsSupportedByRole: browsers expose a summary as a button that expands */}
       <summary
         ref={summary}
         className="nav-link"
         aria-haspopup={ready ? 'menu' : undefined}
-        aria-expanded={ready ? open : undefined}
         onPointerEnter={preloadMenu}
         onFocus={preloadMenu}
-        onPointerDown={() => {
+        // The menu closes on this press before it bubbles, and the click that follows must not open it again.
+        onPointerDownCapture={() => {
           wasOpen.current = open
         }}
         onKeyDown={() => {
@@ -64,7 +65,7 @@ export function AccountMenu({ name, links }: { name: string; links: readonly Men
         })}
         <Icon of={ChevronDown} />
       </summary>
-      <ul className="popup account-links">
+      <ul className="popup account-links" hidden={open}>
         {links.map(({ label, href }) => (
           <li key={label}>
             <NavLink href={href} className="popup-item">

@@ -5,6 +5,9 @@ import { Icon } from '#components/ui/icon.tsx'
 import { t } from '#lib/translation/t'
 import { type FilterLink, FilterLinks } from './filter-links.tsx'
 
+/** The ids of a toolbar's main action and its menu ⋯. */
+export const toolbarIds = { add: 'toolbar-add', menu: 'toolbar-menu' }
+
 /** `showsWhenEmpty` is for a filter that also leads to people whom it doesn't count. */
 type ToolbarFilter = FilterLink & { showsWhenEmpty?: boolean }
 
@@ -31,7 +34,7 @@ export function ListToolbar({ search, filters, menu, children }: Props): ReactNo
 /** A toolbar's main action. Phones shorten it to “Add”, which leaves the search its room. */
 export function ToolbarAddLink({ href, label }: { href: string; label: string }): ReactNode {
   return (
-    <ButtonLink href={href} aria-label={label} variant="secondary" size="small">
+    <ButtonLink id={toolbarIds.add} href={href} aria-label={label} variant="secondary" size="small">
       <Icon of={Plus} />
       <span className="sm:hidden">{t('Add')}</span>
       <span className="max-sm:hidden">{label}</span>

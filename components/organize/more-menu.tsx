@@ -6,12 +6,14 @@ import { DetailsMenu } from '#components/ui/details-menu.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { t } from '#lib/translation/t'
 
+type Props = { subject: string; id?: string; children: ReactNode }
+
 /**
  * The menu ⋯ with the rare actions of a row or a page, which are ordinary buttons. Put their form around the menu, so
  * that its errors show while the menu is closed. `subject` names the row or page for screen readers. A row's menu may
  * cover other rows, so its items name their row too.
  */
-export function MoreMenu({ subject, children }: { subject: string; children: ReactNode }): ReactNode {
+export function MoreMenu({ subject, id, children }: Props): ReactNode {
   const summary = (
     <>
       <Icon of={Ellipsis} />
@@ -21,7 +23,7 @@ export function MoreMenu({ subject, children }: { subject: string; children: Rea
   const summaryClass = buttonClass({ variant: 'secondary', size: 'small' })
 
   return (
-    <DetailsMenu summary={summary} summaryClass={summaryClass} className="more-menu">
+    <DetailsMenu summary={summary} summaryClass={summaryClass} summaryId={id} className="more-menu">
       <div className="popup">{children}</div>
     </DetailsMenu>
   )

@@ -1,5 +1,6 @@
 import { Ban, Download, PenLine, ShieldPlus, Upload } from 'lucide'
 import type { ReactNode } from 'react'
+import { toolbarIds } from '#components/organize/list-toolbar.tsx'
 import { MoreMenu, MoreMenuLink } from '#components/organize/more-menu.tsx'
 import { SortLinks } from '#components/organize/sort-links.tsx'
 import type { PeopleFilter, PeopleQuery, PeopleSort } from '#domains/people/manage/view'
@@ -15,7 +16,7 @@ export function PeopleMenu({ listQuery: { search: q, show, sort }, counts, membe
   const order = (label: string, each?: PeopleSort) => ({ label, href: href({ sort: each }), current: each === sort })
 
   return (
-    <MoreMenu subject={t('People')}>
+    <MoreMenu id={toolbarIds.menu} subject={t('People')}>
       <MoreMenuLink href={href({ open: 'organizer' })} icon={ShieldPlus}>
         {t('Add an organizer')}
       </MoreMenuLink>

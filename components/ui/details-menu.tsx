@@ -7,13 +7,14 @@ type Props = {
   /** The content of the button that opens the menu. */
   summary: ReactNode
   summaryClass: string
+  summaryId?: string | undefined
   className?: string
   /** The menu itself. */
   children: ReactNode
 }
 
 /** A menu in a `<details>`, so that it opens without JavaScript. With it, the menu also closes by itself. */
-export function DetailsMenu({ summary, summaryClass, className, children }: Props): ReactNode {
+export function DetailsMenu({ summary, summaryClass, summaryId, className, children }: Props): ReactNode {
   const menu = useRef<HTMLDetailsElement>(null)
   const [open, setOpen] = useState(false)
   // It may have been opened before the scripts arrived.
@@ -36,7 +37,9 @@ export function DetailsMenu({ summary, summaryClass, className, children }: Prop
       onToggle={() => setOpen(Boolean(menu.current?.open))}
       onClick={closeIfChosen}
     >
-      <summary className={summaryClass}>{summary}</summary>
+      <summary id={summaryId} className={summaryClass}>
+        {summary}
+      </summary>
       {children}
     </details>
   )

@@ -4,7 +4,7 @@ import { requireMember } from '#app/_shared/guard'
 import { refusedPage } from '#app/organize/error-pages.tsx'
 import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { PageHeader } from '#components/layout/page.tsx'
-import { ToolbarAddLink } from '#components/organize/list-toolbar.tsx'
+import { ToolbarAddLink, toolbarIds } from '#components/organize/list-toolbar.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { AddOrganizer } from '#components/people/add-organizer.tsx'
 import { BlockAddressForm } from '#components/people/block-address-form.tsx'
@@ -38,7 +38,11 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   const { counts, unconfirmed, page, pages } = people.value
   const askedToSubscribe = await getUnconfirmedImportedPeople(actor, q)
   const membersOnly = isMembersOnly(site)
-  const panel = (name: PeoplePanel) => ({ isOpen: asked.open === name, closeHref: href(page) })
+  const panel = (name: PeoplePanel) => ({
+    isOpen: asked.open === name,
+    closeHref: href(page),
+    openerId: toolbarIds.menu,
+  })
 
   return (
     <OrganizePage active="people" className="group/organize">

@@ -1,5 +1,6 @@
 import { Copy, Download, Upload } from 'lucide'
 import type { ReactNode } from 'react'
+import { toolbarIds } from '#components/organize/list-toolbar.tsx'
 import { MoreMenu, MoreMenuLink } from '#components/organize/more-menu.tsx'
 import { SortLinks } from '#components/organize/sort-links.tsx'
 import {
@@ -47,7 +48,7 @@ export function GuestMenu({ eventId, listQuery, counts, addresses, mayImport, li
   }))
 
   return (
-    <MoreMenu subject={t('Guests')}>
+    <MoreMenu id={toolbarIds.menu} subject={t('Guests')}>
       {hasRsvps && addresses ? <Downloads eventId={eventId} show={show} count={counts[show]} /> : null}
       {hasRsvps && addresses && canCopyAddresses(counts) ? (
         <MoreMenuLink href={href({ open: 'addresses' })} icon={Copy}>

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { FocusedSummary } from '#components/ui/focused-summary.tsx'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
@@ -26,8 +27,10 @@ export function LinkedInPost({
   if (membersOnly) return null
 
   return (
-    <details id="linkedin" className="fold mt-10" open={open}>
-      <summary>{title}</summary>
+    <details className="fold mt-10" open={open}>
+      <FocusedSummary id="linkedin" isAskedFor={open}>
+        {title}
+      </FocusedSummary>
       <div className="mt-3 grid max-w-[46rem] gap-6">
         <p className="text-muted">{t('Copy the text into a new post, then add the picture.')}</p>
         <CopyableTextBox label={t('Text of the post')} text={text} />

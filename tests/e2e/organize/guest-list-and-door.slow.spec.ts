@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { test } from '#tests/e2e/support/browser'
+import { hydrated, test } from '#tests/e2e/support/browser'
 import { awaitSeatMail } from '#tests/support/browser/guest'
 import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
-import { awaitMail, freshAddress, linkTo, openRowMenu, signInAs, unfold } from '#tests/support/sites/site'
+import { awaitMail, freshAddress, linkTo, openPageMenu, openRowMenu, signInAs, unfold } from '#tests/support/sites/site'
 
 test('an organizer says how to get in, adds a guest, and removes them with a reason', async ({ page, request }) => {
   await signInAs(page, 'organizer')
@@ -18,11 +18,32 @@ test('an organizer says how to get in, adds a guest, and removes them with a rea
 
   const email = freshAddress('gus')
   await page.goto(`/organize/events/${id}/guests`)
-  await page.getByRole('link', { name: 'Add a guest' }).click()
+  const opener = page.getByRole('link', { name: 'Add a guest' })
+  const panel = page.getByRole('group', { name: 'Add a guest' })
+  await hydrated(page)
+  await opener.click()
+  await expect(panel).toBeFocused()
+  await panel.getByRole('link', { name: 'Close' }).click()
+  await expect(opener).toBeFocused()
+
+  // An error keeps the panel open after Back, where Close leads to the same address.
+  await hydrated(page)
+  await opener.click()
+  await page.getByLabel('Name', { exact: true }).fill('Gus Guest')
+  await page.getByLabel('Email').fill('gus@example')
+  await page.getByRole('button', { name: 'Add guest' }).click()
+  await expect(page.getByLabel('Email')).toHaveAttribute('aria-invalid', 'true')
+  await page.goBack()
+  await panel.getByRole('link', { name: 'Close' }).click()
+  await expect(panel).toBeHidden()
+
+  await hydrated(page)
+  await opener.click()
   await page.getByLabel('Name', { exact: true }).fill('Gus Guest')
   await page.getByLabel('Email').fill(email)
   await page.getByRole('button', { name: 'Add guest' }).click()
   await expect(page.getByText('Added. We’re emailing them their seat.')).toBeVisible()
+  await expect(opener).toBeFocused()
   const mail = await awaitSeatMail(request, email)
   expect(mail.text).toContain('Door code: 4711#')
   expect(await (await request.get(linkTo(mail, '/rsvp/'))).text()).toContain('4711#')
@@ -48,12 +69,25 @@ test('an organizer says how to get in, adds a guest, and removes them with a rea
 
   await page.getByLabel('Search by name or email address').fill('gus')
   await page.getByRole('button', { name: 'Find' }).click()
-  await openRowMenu(page.getByRole('row').filter({ hasText: email }))
-  await page.getByRole('row').filter({ hasText: email }).getByRole('link', { name: 'Remove' }).click()
+  await page.waitForURL(/q=gus/)
+  await hydrated(page)
+  const row = page.getByRole('row').filter({ hasText: email })
+  await openRowMenu(row)
+  await row.getByRole('link', { name: 'Remove' }).click()
+  await expect(page.getByRole('group', { name: 'Remove Gus Lima?' })).toBeFocused()
+  await page.getByRole('link', { name: 'Keep guest' }).click()
+  await expect(row.locator('summary')).toBeFocused()
+  await openRowMenu(row)
+  await row.getByRole('link', { name: 'Remove' }).click()
   await page.getByLabel('Reason').fill('The room got smaller.')
   await page.getByRole('button', { name: 'Remove guest' }).click()
   await expect(page.getByText('Removed. We’re emailing them.')).toBeVisible()
   expect((await awaitMail(request, email, /RSVP canceled/)).text).toContain('The room got smaller.')
+
+  await page.goto(`/organize/events/${id}/messages`)
+  await openPageMenu(page)
+  await page.getByRole('link', { name: 'Post it on Bluesky or Mastodon' }).click()
+  await expect(page.locator('#short-post')).toBeFocused()
 })
 
 test('a host checks guests in by QR code, and by name while the connection is lost', async ({ context, page }) => {

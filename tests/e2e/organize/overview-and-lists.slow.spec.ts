@@ -80,11 +80,15 @@ test('on a phone, a guest is a name and one line, and the lists sort and filter 
   await openPageMenu(page)
   await page.getByRole('link', { name: 'Copy email addresses' }).click()
   await expect(page.getByRole('textbox', { name: /people going/ })).toHaveValue(/Ana.*@example\.org/)
+  await expect(page.getByRole('group', { name: /people going/ })).toBeFocused()
+  await page.getByRole('link', { name: 'Close' }).click()
+  await expect(page.locator('summary', { hasText: 'More for Guests' })).toBeFocused()
 
   await page.goto(`/organize/events/${id}/messages`)
   await openPageMenu(page)
   await page.getByRole('link', { name: 'Post it on Bluesky or Mastodon' }).click()
   await expect(page.getByLabel('Text of the short post')).toBeVisible()
+  await expect(page.locator('#short-post')).toBeFocused()
 
   await page.goto(`/organize/events/${id}/guests?show=no-answer`)
   await expect(page.getByRole('link', { name: 'No answer' })).toHaveAttribute('aria-current', 'page')

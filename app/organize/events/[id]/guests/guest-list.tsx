@@ -7,7 +7,7 @@ import { GuestTable } from '#components/events/guests/guest-table.tsx'
 import { GuestToolbar } from '#components/events/guests/guest-toolbar.tsx'
 import { InviteeTable } from '#components/events/guests/invitee-table.tsx'
 import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
-import { ToolbarAddLink } from '#components/organize/list-toolbar.tsx'
+import { ToolbarAddLink, toolbarIds } from '#components/organize/list-toolbar.tsx'
 import { ToolbarPanel } from '#components/organize/toolbar-panel.tsx'
 import { Pager } from '#components/ui/form/pager.tsx'
 import { getAllGuests, getSeatPools } from '#domains/events/guests/queries'
@@ -75,7 +75,7 @@ export async function GuestList(props: Props): Promise<ReactNode> {
           action={add}
           eventId={eventId}
           separate={event.separateSeats}
-          panel={{ isOpen: asked.open === 'add', closeHref: href({}) }}
+          panel={{ isOpen: asked.open === 'add', closeHref: href({}), openerId: toolbarIds.add }}
         />
       ) : null}
       {asked.open === 'addresses' && addresses && canCopyAddresses(guests.counts) ? (
@@ -121,7 +121,7 @@ async function AddressesToCopy({ eventId, closeHref }: { eventId: string; closeH
   const label = t('Names and email addresses of people going')
 
   return (
-    <ToolbarPanel title={label} isOpen closeHref={closeHref}>
+    <ToolbarPanel title={label} isOpen closeHref={closeHref} openerId={toolbarIds.menu}>
       <CopyableTextBox label={label} text={formatEmailRecipients(going)} />
     </ToolbarPanel>
   )

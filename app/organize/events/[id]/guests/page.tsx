@@ -8,6 +8,7 @@ import { RsvpsAwaitingApproval } from '#components/events/guests/approvals.tsx'
 import { AttendanceLine } from '#components/events/guests/attendance-line.tsx'
 import { RemoveGuestForm } from '#components/events/guests/guest-forms.tsx'
 import { Section } from '#components/layout/page.tsx'
+import { FocusedPanel } from '#components/ui/focused-panel.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { getWalkIns } from '#domains/events/check-in/queries'
 import {
@@ -61,16 +62,8 @@ export default async function GuestsPage({
         approve={mayChangeGuests ? approve : null}
       />
       {mayChangeGuests && guestToRemove ? (
-        <Section
-          title={
-            declines
-              ? t('Decline {name}?', { name: guestDisplayName(guestToRemove) })
-              : t('Remove {name}?', { name: guestDisplayName(guestToRemove) })
-          }
-          className="mb-12"
-        >
+        <RemovalQuestion key={guestToRemove.id} name={guestDisplayName(guestToRemove)} declines={declines}>
           <RemoveGuestForm
-            key={guestToRemove.id}
             who={actor.id}
             action={declines ? decline : remove}
             declines={declines}
@@ -78,7 +71,7 @@ export default async function GuestsPage({
             guest={guestToRemove}
             back={paths.organizeGuests(id, { q, show, sort, page })}
           />
-        </Section>
+        </RemovalQuestion>
       ) : null}
       <GuestList
         {...{ event, past, mayChangeGuests, listQuery, asked, guests }}
@@ -124,4 +117,16 @@ function usesToolbar(
 function emptyGuestListText(status: EventStatus, past: boolean): string {
   if (past || status === 'cancelled') return t('No one RSVP’d.')
   return status === 'draft' ? t('Publish the event, and people can RSVP.') : t('No RSVPs yet. Share the event’s page.')
+}
+
+type RemovalQuestionProps = { name: string; declines: boolean; children: ReactNode }
+
+function RemovalQuestion({ name, declines, children }: RemovalQuestionProps): ReactNode {
+  const title = declines ? t('Decline {name}?', { name }) : t('Remove {name}?', { name })
+
+  return (
+    <FocusedPanel label={title} className="mb-12">
+      <Section title={title}>{children}</Section>
+    </FocusedPanel>
+  )
 }
