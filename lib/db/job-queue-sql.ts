@@ -12,16 +12,16 @@ import type { Tx } from './client.ts'
 
 /**
  * A subquery for the queue's statistics (`QueueRow` in lib/domains/health/store.ts). `oldest` ignores bulk jobs (priority above
- * 0), for which a long wait is normal.
+ * 0), for which a long wait is normal. Neither wait counts webhooks' messages, which a slow receiver holds up.
  */
 export const queueStatsSql = `
   SELECT count(*) FILTER (WHERE run_at <= now() AND attempts < max_attempts)::int AS "waiting",
          count(*) FILTER (WHERE attempts >= max_attempts)::int AS "failed",
          count(*) FILTER (WHERE attempts > 0)::int AS "attempted",
          coalesce(extract(epoch FROM now() - min(run_at) FILTER (WHERE run_at <= now() AND attempts < max_attempts
-           AND priority <= 0)), 0)::int AS "oldest",
+           AND priority <= 0 AND (flags ? 'webhooks') IS NOT TRUE)), 0)::int AS "oldest",
          coalesce(extract(epoch FROM now() - min(run_at) FILTER (WHERE run_at <= now() AND attempts < max_attempts
-           AND locked_at IS NULL)), 0)::int AS "longestWait",
+           AND locked_at IS NULL AND (flags ? 'webhooks') IS NOT TRUE)), 0)::int AS "longestWait",
          extract(epoch FROM now() - max(locked_at))::int AS "sinceLastLock",
          (SELECT max(abs(extract(epoch FROM now() - coalesce(last_execution, known_since))))::float8
             FROM graphile_worker._private_known_crontabs WHERE identifier = 'remind-guests') AS "sinceSchedule"

@@ -37,7 +37,10 @@ function createPrometheusMetrics() {
     ),
     worker: gauge('quorum_worker_up', '1 if a worker of the site takes jobs, else 0.'),
     jobs: gauge('quorum_jobs', 'Jobs of the whole site that are due, or have failed for good.', ['state']),
-    oldestJob: gauge('quorum_oldest_job_seconds', 'How long the oldest due job has waited, bulk email aside.'),
+    oldestJob: gauge(
+      'quorum_oldest_job_seconds',
+      'How long the oldest due job has waited, bulk email and webhooks aside.',
+    ),
     emails: gauge('quorum_emails', 'Emails of the whole site from the last 24 hours, by state.', ['state']),
   }
 }

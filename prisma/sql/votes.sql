@@ -9,7 +9,7 @@ $$;
 CREATE FUNCTION guest_returned() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF EXISTS (SELECT FROM "Participant" WHERE "boardId" = NEW."eventId" AND "hadCanceled") THEN
-    PERFORM graphile_worker.add_job('guest-returned', json_build_object('boardId', NEW."eventId"));
+    PERFORM graphile_worker.add_job('guest-returned', json_build_object('boardId', NEW."eventId"), flags := '{site}');
   END IF;
   RETURN NULL;
 END $$;

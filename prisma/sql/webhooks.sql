@@ -21,7 +21,7 @@ BEGIN
     'skipsChats', TG_ARGV[0] = 'event.published',
     'at', to_char(clock_timestamp() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"'),
     'messageId', 'msg_' || md5(random()::text || clock_timestamp()::text || subject)),
-    job_key := concat_ws(':', 'tell', TG_ARGV[0], subject, txid_current()),
+    job_key := concat_ws(':', 'tell', TG_ARGV[0], subject, txid_current()), flags := '{site}',
     job_key_mode := CASE WHEN detail THEN 'unsafe_dedupe' ELSE 'replace' END);
   RETURN NULL;
 END $$;

@@ -7,7 +7,7 @@ import type { MailFailureGroup, Problem } from './rules.ts'
 
 /**
  * Statistics of the job queue, with times in seconds. A worker locks a job to run it. `oldest` is how long the oldest
- * due job has waited, not counting bulk jobs. `longestWait` is the wait of the oldest due job that is not locked.
+ * due job has waited, not counting bulk jobs and webhooks. `longestWait` is the wait of the oldest due job that is not locked.
  * `sinceLastLock` is the time since a worker last locked a job that is still running.
  */
 export type QueueRow = {

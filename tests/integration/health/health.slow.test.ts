@@ -71,6 +71,14 @@ it('is degraded if a job has waited for more than five minutes', async () => {
   expect(health.queue?.oldest).toBeGreaterThan(300)
 })
 
+it('stays healthy while messages wait for a slow webhook', async () => {
+  await aSignOfLife()
+  const options = { webhookId: newId(), runAt: new Date(Date.now() - 600_000) }
+  await transaction((tx) => enqueueJob(tx, 'send-webhook', { deliveryId: newId() }, options))
+
+  expect(await healthNow()).toMatchObject({ status: 'ok', worker: 'up', queue: { waiting: 1, oldest: 0 } })
+})
+
 /** A connection that makes a worker seem alive until it ends. */
 async function aSignOfLife(): Promise<Client> {
   const holder = new Client({ connectionString: databaseUrl })

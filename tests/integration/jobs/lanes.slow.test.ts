@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { enqueueMail, enqueueMails } from '#domains/mail/outbox'
 import { addDeliveries, createWebhook } from '#domains/site/webhooks/store'
@@ -9,6 +10,8 @@ import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { startWorker, type Workers } from '#lib/jobs/worker'
 import { jobs } from '#tests/integration/support/mails'
+import { databaseUrl } from '#tests/support/database/database'
+import { rowsOf } from '#tests/support/database/rows'
 import { allowOutageLog } from '#tests/support/runner/strict-log'
 
 allowOutageLog()
@@ -110,6 +113,19 @@ it('sends a sign-in email before the cancellations that were queued earlier', as
   const { count } = await start()
 
   await soon(() => expect(count('member')).toBe(1))
+})
+
+it('gives the jobs that an earlier release queued the same lanes', async () => {
+  await queueForWebhooks(['chat'], 1)
+  await queueMails('subscriber', 1, { bulk: true })
+  await queueSignIn()
+  const lanes = () => db().$queryRaw`SELECT flags FROM graphile_worker._private_jobs ORDER BY id`
+  const expected = await lanes()
+  await db().$executeRaw`UPDATE graphile_worker._private_jobs SET flags = NULL`
+
+  await rowsOf(databaseUrl, readFileSync('prisma/migrations/20270109142410_lanes_of_jobs/migration.sql', 'utf8'))
+
+  expect(await lanes()).toEqual(expected)
 })
 
 /** The next worker reaches everyone. */
