@@ -38,5 +38,6 @@ function reloadIfSamePage(event: MouseEvent<HTMLAnchorElement>): void {
   if (event.currentTarget.search !== location.search) return
 
   event.preventDefault()
+  history.replaceState(history.state, '', event.currentTarget.href)
   location.reload()
 }

@@ -34,8 +34,6 @@ function borrowFocus(panel: HTMLElement): () => void {
 
   return () => {
     const isLost = document.activeElement === document.body || panel.contains(document.activeElement)
-    // A form's redirect makes the page's elements anew.
-    const target = opener?.id ? document.getElementById(opener.id) : opener
-    if (isLost && target instanceof HTMLElement) target.focus({ preventScroll: true })
+    if (isLost && opener instanceof HTMLElement) opener.focus({ preventScroll: true })
   }
 }

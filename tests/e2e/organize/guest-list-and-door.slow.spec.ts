@@ -36,6 +36,7 @@ test('an organizer says how to get in, adds a guest, and removes them with a rea
   await page.goBack()
   await panel.getByRole('link', { name: 'Close' }).click()
   await expect(panel).toBeHidden()
+  await expect(opener).toBeFocused()
 
   await hydrated(page)
   await opener.click()
@@ -43,7 +44,6 @@ test('an organizer says how to get in, adds a guest, and removes them with a rea
   await page.getByLabel('Email').fill(email)
   await page.getByRole('button', { name: 'Add guest' }).click()
   await expect(page.getByText('Added. We’re emailing them their seat.')).toBeVisible()
-  await expect(opener).toBeFocused()
   const mail = await awaitSeatMail(request, email)
   expect(mail.text).toContain('Door code: 4711#')
   expect(await (await request.get(linkTo(mail, '/rsvp/'))).text()).toContain('4711#')
