@@ -60,8 +60,8 @@ const topicPlace = z.object({
 const topicText = topicPlace.extend({
   base: z
     .string()
-    .max(80_000)
     .overwrite((text) => text.replaceAll('\r\n', '\n'))
+    .max(40_000)
     .describe('The topic’s `markdown` that you read.'),
   markdown: notesBody.shape.markdown.min(1, {
     error: tLater('A topic can’t be empty. To delete it, press “Edit notes”.'),
