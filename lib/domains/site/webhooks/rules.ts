@@ -72,7 +72,7 @@ export function deliveryUrlOf(address: string, format: WebhookFormat): string {
   const mayBeDiscord = format === 'slack' || /(?:^|\.)discord(?:app)?\.com$/.test(url.hostname)
   if (!mayBeDiscord) return address
 
-  url.pathname = url.pathname.replace(/^\/api(?=\/webhooks\/\d{17,20}\/)/, '/api/v10')
+  url.pathname = url.pathname.replace(/(?<=\bapi)(?=\/webhooks\/\d{17,20}\/)/, '/v10')
   return url.href
 }
 
