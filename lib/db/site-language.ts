@@ -27,14 +27,13 @@ export function keepTextsEnglish(): void {
   staysEnglish.value = true
 }
 
+/** A name without digits, or an email address, whose digits needn't sort as numbers. `natural_order` is ten times slower. */
+const sortsAsItIs = '^[A-Za-z](?:[^0-9]*|[^ ]*@[^ ]*)$'
+
 /** An SQL expression that sorts a text as a dictionary of the site's language does. Without ICU, all languages sort alike. */
 export function alphabeticalSql(expression: string): Prisma.Sql {
-  return letterByLetterSql(hasIcu.value ? `natural_order(${expression})` : expression)
-}
-
-/** The same for thousands of names. It is ten times faster, but puts opening signs first, and 10 before 2. */
-export function letterByLetterSql(expression: string): Prisma.Sql {
   if (!hasIcu.value) return Prisma.raw(`title_order(${expression})`)
 
-  return Prisma.raw(`${expression} COLLATE "${siteLanguage().split('-')[0]}-x-icu"`)
+  const key = `CASE WHEN ${expression} ~ '${sortsAsItIs}' THEN ${expression} ELSE natural_order(${expression}) END`
+  return Prisma.raw(`${key} COLLATE "${siteLanguage().split('-')[0]}-x-icu"`)
 }

@@ -61,7 +61,7 @@ const englishComment = /(?:\/\/|\/\*\*?) Not translated: .*\n\s*$/
 const englishFileComment = /^\/\/ Not translated in this file: /m
 
 const technicalCall =
-  /^(?:\w*Error|RegExp|cx|Symbol|Prisma\.\w+|alphabeticalSql|letterByLetterSql|console\.\w+|log\(\)\.\w+|matchMedia)$|\.(?:describe|meta|querySelector(?:All)?|closest|matches|[gs]etHeader|query|\$\w+Unsafe)$/
+  /^(?:\w*Error|RegExp|cx|Symbol|Prisma\.\w+|alphabeticalSql|console\.\w+|log\(\)\.\w+|matchMedia)$|\.(?:describe|meta|querySelector(?:All)?|closest|matches|[gs]etHeader|query|\$\w+Unsafe)$/
 const technicalName =
   /^(?:\w*[cC]lass(?:Name|es)?|\w*[sS]tyles?|rel|d|sizes|autoComplete|aria-(?:keyshortcuts|describedby|labelledby)|examples|headers|place|table)$/
 const names =

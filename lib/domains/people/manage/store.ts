@@ -2,7 +2,7 @@ import { countUnconfirmedSubscribers } from '#domains/people/subscriptions/store
 import { hasSimilarNameSql, personMatchesSql } from '#domains/search/store'
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { letterByLetterSql } from '#lib/db/site-language'
+import { alphabeticalSql } from '#lib/db/site-language'
 import { pageOf } from '#lib/paging'
 import {
   type ListedPerson,
@@ -97,7 +97,7 @@ async function readPeoplePage(
   visitCounts: Prisma.Sql,
 ): Promise<Pick<PeoplePage, 'people' | 'page' | 'pages' | 'found'>> {
   const since = showsSubscriptions(show) ? Prisma.sql`coalesce("endedAt", "confirmedAt")` : Prisma.sql`"createdAt"`
-  const order = Prisma.sql`"rank", ${letterByLetterSql('"label"')}, "email"`
+  const order = Prisma.sql`"rank", ${alphabeticalSql('"label"')}, "email"`
   // Only this order needs everyone's visits. The others count them for one page.
   const allVisits = sort === 'came' ? Prisma.sql`LEFT JOIN ${visitCounts} c ON c."personId" = "id"` : Prisma.empty
   const onPage = peopleSql(
@@ -144,7 +144,7 @@ const hasNameSql = Prisma.sql`${filterConditions.everybody} AND p."name" <> ''`
 export async function suggestNamedPeople(typed: string): Promise<SuggestedPerson[]> {
   return db().$queryRaw`
     SELECT p."name", p."email" FROM ${allPeopleSql} WHERE ${hasNameSql} AND ${personMatchesSql(Prisma.sql`p`, typed)}
-     ORDER BY ${letterByLetterSql('p."name"')}, p."email" LIMIT ${maxSuggestions}`
+     ORDER BY ${alphabeticalSql('p."name"')}, p."email" LIMIT ${maxSuggestions}`
 }
 
 /** The people with one of these addresses who have a name. */
