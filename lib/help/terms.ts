@@ -23,7 +23,8 @@ const otherWordings: [RegExp, string][] = [
 export const synonymsBySection: Record<string, string> = {
   'events#create-an-event': 'post next meetup meeting',
   'events#copy-an-event': 'duplicate reuse earlier template',
-  'events#move-or-change-an-event': 'edit date start time zone venue location address description call link',
+  'events#move-or-change-an-event':
+    'edit reschedule postpone date start time zone venue location address description Zoom call link',
   'events#cancel-or-remove-an-event': 'call off tell guests',
   'events#start-a-series': 'recurring monthly weekly meeting event every second Tuesday',
   'events#change-a-series': 'edit all future dates recurring event stop repeating',

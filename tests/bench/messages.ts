@@ -14,7 +14,7 @@ import { row } from '#tests/bench/table'
 import { type SmtpServer, startSmtp } from '#tests/support/mail/smtp'
 import { makeSiteFolder, removeSiteFolder } from '#tests/support/sites/site-folder'
 
-/** Jobs that a worker runs at the same time (lib/jobs/graphile-runner.ts). */
+/** Emails that the yardstick sends at the same time. */
 const AT_ONCE = 4
 /** Without an email for this long, in ms, no more will come. The jobs of a killed worker are released within 30 seconds. */
 const SILENCE_MS = 45_000

@@ -95,6 +95,8 @@ it.each([
   ['venue', 'events#move-or-change-an-event'],
   ['feedback', 'events#see-who-came'],
   ['add a member', 'community#add-a-member-or-subscriber'],
+  ['reschedule', 'events#move-or-change-an-event'],
+  ['zoom link', 'events#move-or-change-an-event'],
   ['banner', 'events#add-a-cover'],
   ['ban a spammer', 'community#block-someone'],
 ])('answers “%s” with %s', (typed, section) => expect(firstThree(typed)[0]).toBe(section))
