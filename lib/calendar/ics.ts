@@ -107,6 +107,12 @@ END:VTIMEZONE
  * is marked private, since Google Calendar shows such entries of a feed as "Busy", even to its subscriber.
  */
 export function toCalendarFeed(name: string, events: readonly FeedEvent[], organizer: CalendarPerson | null): string {
+  const text = toFeedBatch(name, events, organizer)
+  return events.length > 0 ? text : text.replace(/END:VCALENDAR\r\n$/, `${utcZone}$&`)
+}
+
+/** For a feed that is joined from batches: without events, it has only the header and footer, and is no valid calendar. */
+export function toFeedBatch(name: string, events: readonly FeedEvent[], organizer: CalendarPerson | null): string {
   const calendar = ical({ prodId, name, method: ICalCalendarMethod.PUBLISH, ttl: refreshSeconds })
   for (const event of events)
     calendar.createEvent({
@@ -119,7 +125,5 @@ export function toCalendarFeed(name: string, events: readonly FeedEvent[], organ
           : ICalEventStatus.CONFIRMED,
       organizer,
     })
-
-  const text = withFinalCrlf(calendar.toString())
-  return events.length > 0 ? text : text.replace(/END:VCALENDAR\r\n$/, `${utcZone}$&`)
+  return withFinalCrlf(calendar.toString())
 }

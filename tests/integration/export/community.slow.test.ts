@@ -70,6 +70,12 @@ it('makes a site whose links and pictures all lead to its files', async () => {
   expect(files).not.toHaveProperty(['public/events/con.html'])
 })
 
+it('has a valid calendar without events', async () => {
+  const files = asText(await exported())
+
+  expect(new ical.Component(ical.parse(files['public/calendar.ics'] ?? '')).getAllSubcomponents()).toHaveLength(1)
+})
+
 it('has every public event in a calendar and in the lists, however many there are', async () => {
   await db().event.createMany({ data: Array.from({ length: 251 }, (_, at) => meetingRow({ slug: `chat-${at}` })) })
   await anEvent({ status: 'draft' })

@@ -7,7 +7,7 @@ import { listStartHere } from '#domains/resources/library/start-here'
 import { findLinkTargets, resolveTreeLinks } from '#domains/resources/mentions/store'
 import { readLogo, readSiteTexts } from '#domains/site/store'
 import type { SiteView } from '#domains/site/view'
-import { type FeedEvent, toCalendarFeed } from '#lib/calendar/ics'
+import { type FeedEvent, toCalendarFeed, toFeedBatch } from '#lib/calendar/ics'
 import type { Tx } from '#lib/db/client'
 import { linksIn } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
@@ -141,9 +141,10 @@ function streamCalendarFile(name: string, events: readonly EventItem[]): AsyncGe
   async function* batches() {
     for (let at = 0; at < events.length; at += 100) yield nextTurn(events.slice(at, at + 100))
   }
+  const write = events.length > 0 ? toFeedBatch : toCalendarFeed
   return streamFileFromBatches(
     batches(),
-    (some) => toCalendarFeed(name, some.map(toCalendarFeedEvent), null),
+    (some) => write(name, some.map(toCalendarFeedEvent), null),
     'END:VCALENDAR\r\n',
   )
 }
