@@ -21,7 +21,7 @@ export function ToolbarPanel(props: PanelState & { title: string; children: Reac
           {/* A full page load, since a form's error would otherwise keep the panel open. */}
           <a
             href={`${closeHref}#${openerId}`}
-            onClick={reloadIfSamePage}
+            onClick={loadEvenIfSamePage}
             className={buttonClass({ variant: 'quiet', size: 'small' })}
           >
             {t('Close')}
@@ -34,10 +34,6 @@ export function ToolbarPanel(props: PanelState & { title: string; children: Reac
 }
 
 /** An error keeps the panel open after Back, and browsers don't load a link that differs only in its fragment. */
-function reloadIfSamePage(event: MouseEvent<HTMLAnchorElement>): void {
-  if (event.currentTarget.search !== location.search) return
-
-  event.preventDefault()
-  history.replaceState(history.state, '', event.currentTarget.href)
-  location.reload()
+function loadEvenIfSamePage({ currentTarget: link }: MouseEvent<HTMLAnchorElement>): void {
+  if (link.search === location.search) link.search += link.search ? '&open=' : 'open='
 }
