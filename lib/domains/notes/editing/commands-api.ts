@@ -7,7 +7,8 @@ import { loadNotesForEditor, publishNotes, saveNotes, startNotes, unpublishNotes
 import { closeBoardForNotes } from './commands-close-board.ts'
 import { emailNewLink, sendNotesEmailsNow } from './commands-emails.ts'
 import { removeUnpublishableFromNotes } from './commands-remove-unpublishable.ts'
-import { saveTopic, topicChanged } from './topic-edits.ts'
+import { topicChanged } from './rules-saving.ts'
+import { saveTopic } from './topic-edits.ts'
 
 /** Runs one of the API's actions on an event's notes. */
 export function runNotesAction(actor: Actor, eventId: string, input: NotesAction): Promise<Result<null>> {

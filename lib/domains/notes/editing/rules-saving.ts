@@ -110,3 +110,6 @@ function emptyNotesText(before: NotesVisibility, after: NotesVisibility | null):
 
 export const invalidText = (code: string, message: string): Result<never> =>
   fail('invalid', code, message, { fields: { markdown: [message] } })
+
+export const topicChanged = (): ReturnType<typeof editConflict> =>
+  editConflict(t('Someone else just changed this topic.'))

@@ -16,7 +16,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { type Rendered, renderMarkdown } from '#lib/markdown/render'
-import { editConflict, fail, ok, type Result } from '#lib/result'
+import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { loadNotesForEditor, saveNotesWithoutEmails } from './commands.ts'
 import { checkMayWriteNotes, checkNoNewReaders, invalidText } from './rules-saving.ts'
@@ -94,9 +94,6 @@ function replaceTopic(before: string, topic: TopicText, text: string): Result<st
     t('That would change other parts of the notes. Check its headings and code blocks.'),
   )
 }
-
-export const topicChanged = (): ReturnType<typeof editConflict> =>
-  editConflict(t('Someone else just changed this topic.'))
 
 const topicGone = () =>
   fail('conflict', 'topic-gone', t('This topic was just changed or removed. Copy your text, then reload the page.'))
