@@ -44,6 +44,7 @@ const styles: Readonly<Record<string, string>> = {
 export function toMailHtml(tree: Root, siteUrl: string, linkColor = '#1b47bb'): string {
   const { children } = withDirections(withTranslatedFootnotes(tree))
   const nodes = children.flatMap((node) => toMailNodes(node, siteUrl, linkColor))
+  // The only raw nodes are the texts that `toMailNodes` has escaped. It drops any that the tree had.
   return toHtml(nodes, { allowDangerousHtml: true, characterReferences: { useNamedReferences: true } })
 }
 

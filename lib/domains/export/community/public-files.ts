@@ -141,6 +141,7 @@ function streamCalendarFile(name: string, events: readonly EventItem[]): AsyncGe
   async function* batches() {
     for (let at = 0; at < events.length; at += 100) yield nextTurn(events.slice(at, at + 100))
   }
+  // The header comes from an empty batch, which must not have the zone that an empty calendar gets.
   const write = events.length > 0 ? toFeedBatch : toCalendarFeed
   return streamFileFromBatches(
     batches(),
