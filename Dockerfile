@@ -1,5 +1,5 @@
 # Quorum as an image: docs/container.md. BASE is a Debian with Node 26 or newer and a user named "node".
-ARG BASE=docker.io/library/node:26-bookworm-slim
+ARG BASE=docker.io/library/node:26-trixie-slim
 
 # The embedded PostgreSQL, as `npm start` installs it. It only runs at the path where it was installed.
 FROM ${BASE} AS postgres

@@ -15,10 +15,10 @@ jobs:
     runs-on: ubuntu-26.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
+      - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
         with:
           node-version: 26
       - name: Checks that the tag names the version
@@ -35,7 +35,7 @@ jobs:
           cp compose.yaml lib/cli/deploy/{Caddyfile,caddy-restart.conf,earlier-domain.caddy,nginx.conf} "$RUNNER_TEMP/files"
           # GitHub renames a release's file that begins with a dot.
           cp .env.example "$RUNNER_TEMP/files/quorum.env.example"
-      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: files
           path: ${{ runner.temp }}/files
