@@ -6,7 +6,7 @@ import { checkBucket } from '#lib/cli/checks/bucket'
 import { checkCertificate, checkMailServer, checkPublicAddress, readSiteHealth } from '#lib/cli/checks/connections'
 import { checkDkim, checkDmarc, checkDomainRecord, checkReverseDns, checkSpf, newResolver } from '#lib/cli/checks/dns'
 import { type Finding, fine, printFindings, problem } from '#lib/cli/checks/finding'
-import { checkDrawing, checkMemory, checkStartAtBoot, isDebianWithSystemd } from '#lib/cli/checks/machine'
+import { checkDrawing, checkMemory, checkNode, checkStartAtBoot, isDebianWithSystemd } from '#lib/cli/checks/machine'
 import { backupFolder, formatCliCommand, home, inContainer, root } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
 import { runCommand } from '#lib/cli/command/steps'
@@ -44,6 +44,7 @@ await runCommand(async () => {
     DKIM: dkim,
     DMARC: checkDmarc(dns, mailDomain),
     Memory: checkMemory(home === root && !inContainer),
+    Node: checkNode(),
     Pictures: checkDrawing(),
     'Time zones': Promise.resolve(fine(`The rules are version ${zoneRulesVersion}. Upgrading Quorum renews them.`)),
     'Start at boot': checkStartAtBoot(),

@@ -142,6 +142,7 @@ test(
       'Public address',
       'Mail server',
       'Memory',
+      'Node',
       'Pictures',
       'Time zones',
       'Start at boot',

@@ -28,6 +28,18 @@ export function checkMemory(isClone: boolean, { memory, swap } = measureMemory()
   )
 }
 
+/** The first Node 26 without known faults that are rated high or critical. docs/requirements.md names it too. */
+export const firstSafeNode = '26.15.1'
+
+/** An older Node still starts the site, since a mirror of conda-forge may not have a newer one yet. */
+export function checkNode(version = process.versions.node): Finding {
+  if (version.localeCompare(firstSafeNode, 'en', { numeric: true }) >= 0) return fine(`It is version ${version}.`)
+
+  return problem(
+    `Version ${version} has known security faults. Get ${firstSafeNode} or newer, and restart the site. See “Node and PostgreSQL” in docs/operating.md.`,
+  )
+}
+
 export async function checkFreeSpace(folder: string, bytes: number): Promise<Finding> {
   const disk = await measureDiskSpace(folder)
   if (!disk) return unknown(`The disk with ${folder} reports no size.`)

@@ -1,11 +1,12 @@
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { type AddressInfo, createServer as createTcpServer } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { checkCertificate, checkMailServer, checkPublicAddress } from '#lib/cli/checks/connections'
 import { checkDkim, checkDmarc, checkDomainRecord, checkSpf, type Dns } from '#lib/cli/checks/dns'
 import { printFindings } from '#lib/cli/checks/finding'
-import { checkMemory } from '#lib/cli/checks/machine'
+import { checkMemory, checkNode, firstSafeNode } from '#lib/cli/checks/machine'
 import { startSmtp } from '#tests/support/mail/smtp'
 import { freePort } from '#tests/support/network/ports'
 
@@ -121,4 +122,18 @@ it.each([
   [true, 0.95, 2, 'fine'],
 ])('memory for a clone (%s) with %s GB and %s GB of swap: %s', (isClone, memory, swap, status) => {
   expect(checkMemory(isClone, { memory: memory * 1e9, swap: swap * 1e9 }).status).toBe(status)
+})
+
+it.each([
+  ['26.9.0', 'problem'],
+  ['26.15.0', 'problem'],
+  ['26.15.1', 'fine'],
+  ['26.100.0', 'fine'],
+  ['27.0.0', 'fine'],
+])('Node %s: %s', (version, status) => {
+  expect(checkNode(version)).toEqual({ status, text: expect.stringContaining(version) })
+})
+
+it('asks for the Node that the manual names', () => {
+  expect(readFileSync('docs/requirements.md', 'utf8')).toContain(`Node ${firstSafeNode} or newer`)
 })
