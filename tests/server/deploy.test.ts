@@ -202,11 +202,6 @@ test(
   async () => {
     const { server, laptop } = await aServerWith(release.commit)
     const settings = server.read('/etc/quorum.env')
-    // Only the site's own processes: the test's stand-ins on this server run on Node too.
-    const runningPrograms = () =>
-      server.must('grep -ls /quorum.service /proc/[0-9]*/cgroup | sed s/cgroup/exe/ | xargs readlink || true')
-    expect(await runningPrograms()).toContain('/nodejs-24')
-    expect(await runningPrograms()).not.toContain('/nodejs-26')
 
     // An upgrade doesn't turn security updates on, so doctor must say that they are off.
     await server.must('systemctl disable apt-daily-upgrade.timer')
@@ -228,7 +223,6 @@ test(
       success(new RegExp(`replaces version ${release.name} .*Waiting for it.*A reload follows.* is running`, 's')),
     )
     expect(statuses).toEqual(['200'])
-    expect(await runningPrograms()).toContain('/nodejs-26')
     expect(upgraded.output.match(/password\b/g)).toHaveLength(2)
     expect(upgraded.output).toMatch(/package.tgz +100%/)
     expect(server.read('/etc/quorum.env')).toBe(settings)

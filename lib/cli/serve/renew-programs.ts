@@ -17,8 +17,8 @@ export async function renewProgramsForUpgrade(): Promise<void> {
 }
 
 /**
- * Restarts this process on a supported Node. During an upgrade, the previous release starts us with its own, older Node.
- * Call this before opening any file or connection.
+ * Restarts this process on a supported Node. A supervisor outlives upgrades, and starts each new version on the Node that it
+ * began with. Call this before opening any file or connection.
  */
 export async function switchToSupportedNode(): Promise<void> {
   if (!isSupportedNode()) startOverOn(await ensureNode())

@@ -7,9 +7,9 @@ import { DatabaseError } from '#lib/db/errors'
  * columns that this version's migrations drop. “After a release” in docs/releases.md raises it.
  */
 export const previousRelease = {
-  number: '0.15.0',
-  commit: '311bb34c4',
-  lastMigration: '20270105103009_notes_filters',
+  number: '0.16.0',
+  commit: '792f9e949',
+  lastMigration: '20270109142410_lanes_of_jobs',
 } as const
 
 /**

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { unzipSync } from 'fflate'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { getBoard } from '#domains/board/queries'
 import { readTopicsToCarryOver } from '#domains/board/store/carry-over'
 import { resumeSeries } from '#domains/events/breaks/commands'
@@ -12,6 +12,7 @@ import { getInvitees } from '#domains/events/invitations/queries'
 import { countAnnouncementRecipients } from '#domains/events/invitations/store'
 import { getRsvpPageMessages } from '#domains/events/messages/queries'
 import { getEvent } from '#domains/events/pages/queries'
+import { getReading } from '#domains/events/queries-reading'
 import { cancelRsvpByLink, rsvpAsMember } from '#domains/events/rsvp/commands'
 import { editSeries, restoreSeriesDate } from '#domains/events/series/commands'
 import { getEditableSeries } from '#domains/events/series/queries'
@@ -19,12 +20,13 @@ import { seriesBody } from '#domains/events/series/schema'
 import { importFile } from '#domains/import/run/commands'
 import { getDailyLimit, setEmailsPerDay } from '#domains/mail/daily-limit'
 import { getActionsForBoard } from '#domains/notes/action-items/action-items'
-import { startNotes } from '#domains/notes/editing/commands'
+import { saveNotes, startNotes } from '#domains/notes/editing/commands'
 import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import { notesRequestMails, sendRequestedNotes } from '#domains/notes/emails/email-requests'
 import { getNotes, getNotesForEditor } from '#domains/notes/queries'
 import { getAccessTokens } from '#domains/people/account/access-tokens'
 import { getOffer } from '#domains/people/offers/queries'
+import { createSession } from '#domains/people/person/store'
 import { deletePersonAsOrganizer } from '#domains/privacy/commands'
 import { getBrokenLinks, getResourcePage, getWikiLinkPath } from '#domains/resources/mentions/queries'
 import { getLibrary } from '#domains/resources/queries-library'
@@ -35,9 +37,9 @@ import { getWebhooks } from '#domains/site/webhooks/queries'
 import { workers } from '#domains/wire'
 import { visitor } from '#lib/auth/actor'
 import { isNamedForSecret, parseCopyPath } from '#lib/db/backup/bucket-folders'
-import { db } from '#lib/db/client'
+import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { aRestoredBackup } from '#tests/integration/db/released-site'
+import { aRestoredBackup, openReleasedSite } from '#tests/integration/db/released-site'
 import { run, stranger } from '#tests/integration/support/board'
 import { exported } from '#tests/integration/support/community'
 import { invitations } from '#tests/integration/support/invitations'
@@ -47,7 +49,7 @@ import { publishAndSendNow } from '#tests/integration/support/notes'
 import { switchDatabase } from '#tests/integration/support/other-database'
 import { aWebhook } from '#tests/integration/support/webhooks'
 import { runDueJobs } from '#tests/support/community/due-jobs'
-import { aMember, anEvent, fromNow, hour, linkOf, valued } from '#tests/support/community/factories'
+import { aMember, anEvent, codeOf, fromNow, hour, linkOf, valued } from '#tests/support/community/factories'
 import { tablesThatHold } from '#tests/support/database/dump'
 import { expectRowsOf } from './backup-rows.ts'
 
@@ -79,6 +81,7 @@ const publicReleases = [
   '0.13.0',
   '0.14.0',
   '0.15.0',
+  '0.16.0',
 ]
 
 it.each(publicReleases)('opens a backup of %s with all rows, as a public site', async (release) => {
@@ -189,8 +192,8 @@ function withoutOutdatedInstants(event: Record<string, unknown>) {
   return Object.fromEntries(Object.entries(event).filter(([field]) => !corrected.includes(field)))
 }
 
-/** Only 0.6.0 used this flag, and today's exports always have false. */
-const withoutGotNotes = (invitation: object) => ({ ...invitation, gotNotes: false })
+/** Only 0.6.0 used this flag, and today's exports don't have it. */
+const withoutGotNotes = ({ gotNotes: _unused, ...invitation }: Record<string, unknown>) => invitation
 
 /** Today's export has each record of a release's export, with each of its fields. It only withholds more under the rule. */
 async function expectRecordsOf(release: string, count: number, organizer: { email: string }) {
@@ -957,4 +960,52 @@ it('keeps an offer to help of 0.15.0, and sends its queued answer', async () => 
 
   expect(valued(await getOffer(organizer, id))).toMatchObject({ emails: [{ text: answer }] })
   expect(await mailbox('vic@example.org')).toMatchObject([{ text: expect.stringContaining(answer) }])
+})
+
+describe.each([
+  ['backup', () => open('0.16.0')],
+  ['export', () => importExport('0.16.0')],
+])('the %s of 0.16.0', (_, load) => {
+  it('keeps its records, an event’s reading, and who may read private notes', async () => {
+    const { organizer } = await load()
+
+    await expectRecordsOf('0.16.0', 27, organizer)
+    expect(await getReading((await eventCalled('Book club')).id)).toMatchObject({
+      title: 'Water for Coffee',
+      part: 'Chapter 3',
+    })
+
+    const { id: boardId } = await eventCalled('Room only')
+    const readsNotes = async (name: string) => {
+      const { id } = await db().person.findFirstOrThrow({ where: { name } })
+      const sessionId = await transaction((tx) => createSession(tx, id, 'a test', new Date()))
+      return valued(await getBoard({ sessionId, guest: null }, boardId)).lines.length > 0
+    }
+    expect([await readsNotes('Lena'), await readsNotes('Rafa'), await readsNotes('Otis')]).toEqual([true, true, false])
+  })
+})
+
+it('keeps the date of a draft message of 0.16.0, and leaves out the vote of a guest who had canceled', async () => {
+  const { organizer } = await open('0.16.0')
+
+  expect(await db().guestMessage.findFirst({ where: { subject: 'Bring the book' } })).toMatchObject({
+    draftDate: '2099-01-14',
+    draftTime: '09:30',
+  })
+  const { id } = await eventCalled('One stayed away')
+  expect(await db().vote.count({ where: { boardId: id } })).toBe(2)
+  expect(valued(await getBoard(claimOf(organizer), id)).topics).toMatchObject([{ title: 'Paper or metal', votes: 1 }])
+})
+
+it('knows a takeaway that was taken back in 0.16.0 by its hash', async () => {
+  onTestFinished(await openReleasedSite('0.16.0'))
+  const { id } = await eventCalled('Taken back')
+  const notes = () => db().notes.findUniqueOrThrow({ where: { eventId: id } })
+  const { markdown, revision } = await notes()
+
+  const typedAgain = { markdown: `${markdown}\n- I will sell my grinder\n- Descale it first`, revision }
+  expect(codeOf(await saveNotes(await aMember('Otto', 'organizer'), id, typedAgain))).toBe('ok')
+
+  expect((await notes()).markdown).toContain('Descale it first')
+  expect((await notes()).markdown).not.toContain('grinder')
 })

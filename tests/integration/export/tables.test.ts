@@ -27,7 +27,7 @@ const otherColumns: Record<string, string> = {
   Venue: 'updatedAt',
   Series: 'lookedAfterAt',
   Subscription: 'wasRegularOf',
-  Event: 'monthKey summaryTree inviteTopics inviteNoticeAt inviteWebhookAt',
+  Event: 'summaryTree inviteTopics inviteNoticeAt inviteWebhookAt',
   Rsvp: `statusSince freedRoles assignedRoles hasJoinLink weekReminder dayReminder hourReminder keptAt repliedAt repliedTo repliedLeft
     rating comment participantId`,
   Board: `id version sealed locked clockId clockLengthMs clockEndsAt joinCode

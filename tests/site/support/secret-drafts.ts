@@ -59,7 +59,7 @@ const textFor = (drafting: Drafting, field: string) => `${searchWord} ${wordFor(
 const urlFor = (drafting: Drafting, field: string) => `https://example.org/${wordFor(drafting, field)}`
 
 /** Text columns with a fixed format. Any other one gets a word, also one that is added later. */
-const formatted = ['mode', 'date', 'startTime', 'endTime', 'timeZone', 'seriesDate', 'monthKey']
+const formatted = ['mode', 'date', 'startTime', 'endTime', 'timeZone', 'seriesDate']
 
 async function insertDraft(drafting: Drafting, startsAt: Date): Promise<SecretDraft> {
   const { site, world, words } = drafting

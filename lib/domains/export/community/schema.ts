@@ -278,8 +278,6 @@ export const recordSchemas = {
     email,
     announced: flag,
     declinedAt: instant.nullable(),
-    /** Always false, and not imported. The previous release refuses an export without it. Remove it with its column. */
-    gotNotes: flag.optional(),
   }),
   'walk-ins': z.object({ id, eventId: id, name: shortText, cameAt: instant }),
   moderators: z.object({ eventId: id, email, named: flag }),

@@ -95,7 +95,6 @@ const listQueries: Record<ListName, ListQuery> = {
   }),
   invitations: {
     order: `"eventId", ${byEmail}`,
-    fields: { gotNotes: 'false' },
     // Not translated: SQL.
     rest: `JOIN ${sentInvitations} sent USING ("eventId", "email")`,
   },

@@ -126,7 +126,7 @@ async function writeInvitations(tx: Tx, { events, invitations, subscribers }: Li
     invitedTo.filter((id) => eventIds.has(id)).map((eventId) => ({ eventId, email, announced: true })),
   )
 
-  await insertRows(tx, { Invitation: invitations.map(({ gotNotes: _unused, ...invitation }) => invitation) })
+  await insertRows(tx, { Invitation: invitations })
   await insertRows(tx, { Invitation: announced })
 }
 

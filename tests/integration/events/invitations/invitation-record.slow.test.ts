@@ -11,7 +11,7 @@ import { skipSeriesDate } from '#domains/events/series/commands'
 import { resendFailedMails } from '#domains/mail/commands'
 import { setOwnSubscription, unsubscribe } from '#domains/people/subscriptions/commands'
 import { leaveLocalMode } from '#domains/sample/leave-local-mode'
-import { db } from '#lib/db/client'
+import { db, transaction } from '#lib/db/client'
 import {
   announce,
   decline,
@@ -163,10 +163,14 @@ it('takes over earlier announcements and messages in its migration', async () =>
   valued(await sendMessage(olga, second, { subscribers: true }))
   await runDueJobs()
   await db().invitation.deleteMany()
-  await db().$executeRaw`UPDATE "Subscription" SET "invitedTo" = ARRAY[${first}::uuid]`
 
   const [file = ''] = globSync('prisma/migrations/*_invitations_record/migration.sql')
-  for (const [insert] of readFileSync(file, 'utf8').matchAll(/^INSERT[^;]+/gm)) await db().$executeRawUnsafe(insert)
+  await transaction(async (tx) => {
+    // The migration reads a column that a later one drops.
+    await tx.$executeRawUnsafe(`CREATE TEMP TABLE "Subscription" ON COMMIT DROP AS
+      SELECT *, ARRAY['${first}'::uuid] AS "invitedTo" FROM public."Subscription"`)
+    for (const [insert] of readFileSync(file, 'utf8').matchAll(/^INSERT[^;]+/gm)) await tx.$executeRawUnsafe(insert)
+  })
 
   expect(await db().invitation.findMany({ orderBy: { announced: 'desc' } })).toMatchObject([
     { eventId: first, announced: true },

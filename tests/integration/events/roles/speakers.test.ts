@@ -76,7 +76,7 @@ it('publishes no planned talk as a topic, and keeps the role from a speaker whos
   expect(await publishTalkTopic(olga, { id, topic: 'Raft, by Sam' })).toMatchObject({
     failure: { code: 'no-talk-wanted', message: expect.stringContaining('Add to event') },
   })
-  // The previous release can still publish one.
+  // As an earlier release could store it.
   await db().offer.update({ where: { id }, data: { publicTopic: 'Raft, by Sam' } })
   valued(await cancelRsvpAsMember(sam, event.id))
   valued(await setVolunteerOfferState(olga, { id, state: 'talking' }))

@@ -6,7 +6,5 @@ import { anEvent } from '#tests/support/community/factories'
 it('reads the same event with its lock as Prisma does without', async () => {
   const { id } = await anEvent({ links: [{ label: 'Slides', url: 'https://example.org' }], capacity: 3 })
   const locked = await transaction((tx) => lockSeats(tx, id))
-  // Prisma ignores this column until it is dropped.
-  const unused = { monthKey: null }
-  expect(locked?.event).toEqual({ ...(await db().event.findUnique({ where: { id } })), ...unused })
+  expect(locked?.event).toEqual(await db().event.findUnique({ where: { id } }))
 })
