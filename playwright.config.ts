@@ -4,7 +4,7 @@ import { defineConfig, devices } from '@playwright/test'
 import { chromiumArgs, findChromium } from '#tests/support/browser/chromium'
 import { freePort } from '#tests/support/network/ports'
 import { requirePreparedClone } from '#tests/support/runner/prepared-clone'
-import { tierOf } from '#tests/support/runner/tiers'
+import { quickBrowserFiles } from '#tests/support/runner/tiers'
 import { workersHere } from '#tests/support/runner/workers'
 import { oidcClient } from '#tests/support/sign-in/oidc-client'
 import { siteLog } from '#tests/support/sites/log'
@@ -25,10 +25,11 @@ const scripts = '--js-flags=--no-opt --no-maglev --single-threaded-gc'
 /** These change shared state, such as the site's settings, so they run after the others, one by one. */
 const runsAlone = (file: string) =>
   /^(?:mentions|short-timeboxes|topics-message-and-shown-names)\./.test(basename(file))
-/** This reads the log of the whole run, in both tiers. Each tier needs a test that signs in by code, to give it one to look for. */
+/** This reads the log of the whole run, in both tiers and in each shard. */
 const last = 'log.spec.ts'
 
 const tier = process.env.QUORUM_E2E_TIER
+const tierOf = (file: string) => (quickBrowserFiles.includes(`tests/e2e/${file}`) ? 'quick' : 'slow')
 const files = readdirSync('tests/e2e', { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.spec.ts'))
   .filter((file) => file !== last && (!tier || tierOf(file) === tier))
@@ -45,11 +46,7 @@ export default defineConfig({
   // Usually immediate. But after a form was sent, this includes the start of the next page's scripts, which has taken
   // over 15 seconds on a busy machine.
   expect: { timeout: 60_000 },
-  reporter: [
-    ['list'],
-    ['json', { outputFile: 'tests/.results/e2e.json' }],
-    ['./tests/support/runner/progress-reporter.ts'],
-  ],
+  reporter: [['list'], ['json', { outputFile: 'tests/.results/e2e.json' }]],
   use: {
     // Otherwise a missing button takes a test's whole ten minutes.
     actionTimeout: 90_000,
@@ -84,7 +81,7 @@ export default defineConfig({
       HOST: '127.0.0.1',
       BACKUPS: 'off',
       QUORUM_DATA: `.data/e2e/${port}`,
-      // Runs only during sign-in-provider.slow.spec.ts.
+      // Runs only during sign-in-provider.spec.ts.
       OIDC_ISSUER: `http://127.0.0.1:${process.env.QUORUM_E2E_OIDC_PORT}`,
       OIDC_CLIENT_ID: oidcClient.clientId,
       OIDC_CLIENT_SECRET: oidcClient.clientSecret,

@@ -1,6 +1,7 @@
 import { defineConfig, type Plugin } from 'vitest/config'
 import { GivenOrderSequencer } from './tests/support/runner/file-order.ts'
 import { requirePreparedClone } from './tests/support/runner/prepared-clone.ts'
+import { quickIntegrationFiles, slowUnitFiles } from './tests/support/runner/tiers.ts'
 import { workersHere } from './tests/support/runner/workers.ts'
 
 requirePreparedClone()
@@ -9,6 +10,7 @@ requirePreparedClone()
 const shared = {
   isolate: false,
   maxWorkers: workersHere().vitest,
+  sequence: { groupOrder: 1 },
   // A busy machine can stall for longer than the default of one second.
   expect: { poll: { timeout: 20_000 } },
 }
@@ -25,10 +27,10 @@ const asBuilt: Plugin = {
 }
 
 /**
- * One worker for all files, with time to start whole sites, even on a busy machine. They run after other projects, because
- * Vitest refuses a group whose projects differ in their number of workers.
+ * One worker for all files, with time to start whole sites, even on a busy machine. Vitest runs projects with another number
+ * of workers as a group of their own. This one comes first, while the browser tests keep the cores busy.
  */
-const sites = { ...shared, maxWorkers: 1, sequence: { groupOrder: 1 }, testTimeout: 900_000, hookTimeout: 600_000 }
+const sites = { ...shared, maxWorkers: 1, sequence: { groupOrder: 0 }, testTimeout: 900_000, hookTimeout: 600_000 }
 
 /** Gives each worker a database of its own. */
 const withDatabase = {
@@ -54,9 +56,6 @@ const unit = {
   ...shared,
 }
 
-/** `npm run test:slow` runs these, so that `npm test` stays quick. */
-const slowFiles = '**/*.slow.test.{ts,tsx}'
-
 export default defineConfig({
   test: {
     sequence: { sequencer: GivenOrderSequencer },
@@ -68,23 +67,23 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['tests/unit/**/*.test.{ts,tsx}', 'tests/architecture.test.ts'],
-          exclude: [slowFiles],
+          exclude: [slowUnitFiles],
           ...unit,
         },
       },
-      { plugins: [asBuilt], test: { name: 'slow-unit', include: [`tests/unit/${slowFiles}`], ...unit } },
+      { plugins: [asBuilt], test: { name: 'slow-unit', include: [slowUnitFiles], ...unit } },
       {
         plugins: [asBuilt],
         test: {
           name: 'integration',
           include: ['tests/integration/**/*.test.{ts,tsx}'],
-          exclude: [slowFiles],
+          exclude: quickIntegrationFiles,
           ...withDatabase,
         },
       },
       {
         plugins: [asBuilt],
-        test: { name: 'slow-integration', include: [`tests/integration/${slowFiles}`], ...withDatabase },
+        test: { name: 'quick-integration', include: quickIntegrationFiles, ...withDatabase },
       },
       {
         // Imports of other communities' real files, for `npm run test:slow`.
@@ -102,11 +101,7 @@ export default defineConfig({
       },
       {
         // The same, but each file starts the sites that it needs.
-        test: { name: 'own-sites', include: ['tests/own-sites/**/*.test.ts'], ...sites },
-      },
-      {
-        // Typed text on its way through two sites.
-        test: { name: 'journey', include: ['tests/journey/**/*.test.ts'], ...sites },
+        test: { name: 'own-sites', include: ['tests/{own-sites,journey}/**/*.test.ts'], ...sites },
       },
       {
         // WebKit and Firefox, for `npm run test:browsers`.

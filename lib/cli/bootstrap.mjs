@@ -33,7 +33,8 @@ const { args, env } = resolveSettingsOrExit()
 requireAsciiPath(command, env, root)
 
 const runsAllTests = command in TEST_MINUTES && operandsOf(command, args).length === 0
-if (runsAllTests) printTestDuration()
+if (runsAllTests && !args.some((arg) => arg.startsWith('--shard')))
+  printProgress(`these tests take about ${TEST_MINUTES[command]} minutes on two cores, and up to twice that on a slow machine`)
 
 const installing = ensureNode()
 // Install PostgreSQL while `npm ci` runs, as npm uses only one core. Errors are reported later, when the database
@@ -59,12 +60,6 @@ function resolveSettingsOrExit() {
     if (error instanceof SettingsError) return exitWithError(error.message)
     throw error
   }
-}
-
-function printTestDuration() {
-  const isHalf = args.some((arg) => arg.startsWith('--half'))
-  const minutes = (TEST_MINUTES[command] ?? 0) / (isHalf ? 2 : 1)
-  printProgress(`these tests take about ${minutes} minutes on two cores, and up to twice that on a slow machine`)
 }
 
 /** A whole run of tests needs the embedded PostgreSQL. A site needs it only without a DATABASE_URL. */

@@ -42,7 +42,7 @@ async function runChecks(lifecycle: Lifecycle, tally: Tally, plan: CheckPlan): P
   await tally.run('translations', translations)
 
   // Unit tests run only if the types are right, because their failures would bury the type errors.
-  const unit = () => vitest(undefined, { files: unitFiles })
+  const unit = () => vitest('files', { files: unitFiles })
   if (typed.failed === 0) await lifecycle.open(() => tally.run('unit and architecture', unit))
   else printStep('unit and architecture: not run, fix the types first')
 

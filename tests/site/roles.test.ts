@@ -13,7 +13,7 @@ import { leaveSite, makeWorld, reachSite, type Site, settled, type World } from 
 
 // Calls every server action, board command and route that programs send to, as the roles between which the result changes
 // (tests/support/roles/). What people and programs read is in secrets.test.ts. The decisions are also tested without a
-// server, for every role: board commands in tests/unit/roles, organizers' commands in tests/integration/auth/audit.slow.test.ts.
+// server, for every role: board commands in tests/unit/roles, organizers' commands in tests/integration/auth/audit.test.ts.
 
 let site: Site
 

@@ -17,7 +17,7 @@ export const contributorHelp = {
   'test-slow': {
     does: 'Run the slow tests, or only these files.',
     takes: '[FILE...]',
-    options: [date, inOrder, ['--half NAME', 'run only one half: browsers or rest']],
+    options: [date, inOrder, ['--shard PART', 'run only one part, such as 1/4']],
   },
   'test-browsers': { does: 'Run the tests in WebKit and Firefox.', takes: '', options: [] },
   'test-server': { does: 'Run the tests of deploy and setup on Debian, as root.', takes: '[FILE...]', options: [] },

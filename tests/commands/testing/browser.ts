@@ -8,7 +8,7 @@ import { findChromium } from '#tests/support/browser/chromium'
 const TIMEOUT_MS = 4 * 60_000
 
 /**
- * The path of a Chromium for the browser tests. Installs it if possible: with Playwright, or from Debian's packages.
+ * The path of a Chromium for the browser tests. Installs it if possible: from Debian's packages, or with Playwright.
  * @throws Refusal with what to do
  */
 export async function ensureChromium(): Promise<string> {
@@ -16,7 +16,7 @@ export async function ensureChromium(): Promise<string> {
   const found = findChromium()
   if (found) return found
   if (process.env.CHROMIUM_PATH) throw new Refusal(`CHROMIUM_PATH is ${process.env.CHROMIUM_PATH}, which does not run.`)
-  for (const install of [installWithPlaywright, installFromDebian]) {
+  for (const install of [installFromDebian, installWithPlaywright]) {
     await install()
     const installed = findChromium()
     if (installed) {

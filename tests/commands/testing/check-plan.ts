@@ -1,6 +1,5 @@
 import type { Source } from '#tests/architecture/files'
 import { affectedBy, findUsedByAll } from '#tests/commands/testing/affected'
-import { hasMark } from '#tests/support/runner/tiers'
 
 /** What `npm run check` does. `changed` is null if it checks the whole project. */
 export type CheckPlan = { changed: string[] | null; unitFiles: string[]; intro: string; leftOut: string[] }
@@ -56,7 +55,7 @@ function planPartialCheck(changed: string[], sources: Source[]): CheckPlan {
 
 function unitFilesOf(sources: Source[]): UnitFiles {
   const unit = sources.filter(({ path }) => isUnitFile(path))
-  const tooLong = unit.filter(({ text }) => hasMark(text, 'not-in-check')).map(({ path }) => path)
+  const tooLong = unit.filter(({ text }) => /^\/\/ @not-in-check\b/m.test(text)).map(({ path }) => path)
 
   return { usual: unit.map(({ path }) => path).filter((path) => !tooLong.includes(path)), tooLong }
 }

@@ -31,7 +31,7 @@ export function inOrderEnv(files: string[]): Record<string, string> {
 export function findTestFile(name: string): string {
   if (!/^(?:\.\/)?tests\/.*\.tsx?$/.test(name) || existsSync(name)) return name
 
-  const slow = name.replace(/\.(?:test|spec)\.tsx?$/, '.slow$&')
+  const slow = name.replace(/\.test\.tsx?$/, '.slow$&')
   if (!existsSync(slow)) throw new Refusal(`There is no test file ${name}.`)
   return slow
 }
@@ -50,7 +50,7 @@ export async function runFiles(
   if (other.some(needsBuild)) await lifecycle.open(ensureBuild)
 
   if (other.length > 0)
-    await lifecycle.open(() => tally.run(nameOf(other), () => vitest(undefined, { files: other, env })))
+    await lifecycle.open(() => tally.run(nameOf(other), () => vitest('files', { files: other, env })))
 
   if (browser.length > 0)
     await lifecycle.open(() =>

@@ -1,6 +1,7 @@
 import { relative } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { root } from '#lib/cli/command/data-folder'
+import type { FileRun } from '#tests/support/runner/file-order'
 
 /** How one test ended. Only a failed test has an `error`, and only a skipped one says why it was `skipped`. */
 export type Result = { name: string; ms: number; error?: string | undefined; skipped?: string | undefined }
@@ -20,8 +21,6 @@ type VitestFile = {
 type Run = {
   annotations?: { description?: string }[]
   duration: number
-  parallelIndex?: number
-  startTime?: string
   status?: string
   errors?: { message?: string }[]
 }
@@ -63,45 +62,32 @@ function ofSuite({ specs = [], suites = [] }: Suite): Result[] {
   return [...own, ...suites.flatMap(ofSuite)]
 }
 
-/** For each worker in a JSON report of Playwright, the files that it ran, in order. */
-export function workerOrdersIn(report: string): string[][] {
-  const { suites } = JSON.parse(report) as { suites: Suite[] }
-  const runs = suites.flatMap(runsOf).filter(({ parallelIndex = -1 }) => parallelIndex >= 0)
-  const inOrder = runs.toSorted((a, b) => Date.parse(a.startTime ?? '') - Date.parse(b.startTime ?? ''))
-
-  const workers = Map.groupBy(inOrder, ({ parallelIndex }) => parallelIndex)
-  return [...workers.values()].map((those) => [...new Set(those.map(({ file }) => `tests/e2e/${file}`))])
+/** Each file's time, as the sum of its tests'. */
+export function fileRunsOf(tests: readonly Result[]): FileRun[] {
+  return [...Map.groupBy(tests, fileOf)].map(([file, those]) => ({
+    file,
+    ms: those.reduce((sum, { ms }) => sum + ms, 0),
+  }))
 }
 
-function runsOf({ specs = [], suites = [] }: Suite): (Run & { file: string })[] {
-  const own = specs.flatMap(({ file, tests }) =>
-    tests.flatMap(({ results }) => results.map((run) => ({ ...run, file }))),
-  )
-  return [...own, ...suites.flatMap(runsOf)]
-}
-
-/** For each worker, the command that runs its files again in the same order. Says which workers had a failed test. */
-export function commandsToRepeat(orders: readonly string[][], tests: readonly Result[]): string[] {
+/** For each worker, the command that repeats its files up to the first that failed, unless that was its first. */
+export function commandsToRepeat(files: readonly FileRun[], tests: readonly Result[]): string[] {
   const failedFiles = new Set(tests.filter(hasFailed).map(fileOf))
+  const inWorkers = files.filter(({ worker }) => worker !== undefined)
 
-  return orders.flatMap((files, at) => [
-    `  worker ${at + 1}${files.some((file) => failedFiles.has(file)) ? ', which had a failure' : ''}:`,
-    `      npm test -- --in-order ${files.join(' ')}`,
-  ])
+  return [...Map.groupBy(inWorkers, ({ worker }) => worker).values()].flatMap((runs) => {
+    const order = runs.map(({ file }) => file)
+    const firstFailed = order.findIndex((file) => failedFiles.has(file))
+    return firstFailed > 0 ? `  npm test -- --in-order ${order.slice(0, firstFailed + 1).join(' ')}` : []
+  })
 }
 
 /** The path of a test's file. */
-export const fileOf = ({ name }: Result): string => name.split(': ')[0] ?? ''
+const fileOf = ({ name }: Result): string => name.split(': ')[0] ?? ''
 
 /** Whether a test failed. */
 export function hasFailed({ error }: Result): boolean {
   return error !== undefined
-}
-
-/** The slowest tests, one per line. */
-export function slowest(tests: readonly Result[], count = 10): string[] {
-  const sorted = tests.toSorted((a, b) => b.ms - a.ms).slice(0, count)
-  return sorted.map(({ name, ms }) => `${(ms / 1000).toFixed(1).padStart(6)} s  ${name}`)
 }
 
 /** Each failed test with the start of its error. */

@@ -2,8 +2,9 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { root } from '#lib/cli/command/data-folder'
 import { runTool } from '#lib/cli/command/run'
-import { hasFailed, type Result, resultsIn, workerOrdersIn } from '#tests/commands/testing/results'
+import { fileRunsOf, hasFailed, type Result, resultsIn } from '#tests/commands/testing/results'
 import { runTscAnew, runTscIncrementally } from '#tests/commands/testing/tsc'
+import type { FileRun } from '#tests/support/runner/file-order'
 
 /** The result of a suite. A check that has no tests, such as lint, counts as one test. */
 export type Count = {
@@ -11,27 +12,17 @@ export type Count = {
   failed: number
   skipped: number
   tests?: Result[]
-  /** For each worker, the files that it ran, in order. */
-  orders?: string[][]
+  files?: FileRun[]
   /** Shown at the end of the run, which it doesn't fail. */
   warning?: string
 }
 
-/** A project in vitest.config.ts. */
-export type Project =
-  | 'unit'
-  | 'slow-unit'
-  | 'integration'
-  | 'slow-integration'
-  | 'samples'
-  | 'site'
-  | 'own-sites'
-  | 'journey'
-  | 'browsers'
-  | 'server'
+/** The projects of vitest.config.ts in each tier. */
+export const quickProjects = ['unit', 'quick-integration']
+export const slowProjects = ['site', 'own-sites', 'integration', 'slow-unit', 'samples']
 
-/** Additional environment variables for a suite. */
-type SuiteOptions = { env?: Record<string, string> }
+/** What limits a suite, and the variables that it gets in addition. `shard` is a part such as 1/4. */
+export type SuiteOptions = { files?: string[]; shard?: string | undefined; env?: Record<string, string> | undefined }
 
 const results = (name: string) => join('tests', '.results', `${name}.json`)
 
@@ -64,45 +55,40 @@ export async function lintFiles(files: string[]): Promise<Count> {
   return countAsOneTest(await runTool('biome', ['check', '--no-errors-on-unmatched', '--', ...existing]))
 }
 
-/** Runs a Vitest project, or these test files of any project. `later` prints the output only at the end. */
+/** Runs Vitest: these projects, or these files of any project. Its reports are named after `name`. */
 export async function vitest(
-  project: Project | undefined,
-  { files = [], later = false, env = {} }: SuiteOptions & { files?: string[]; later?: boolean } = {},
+  name: string,
+  { projects = [], files = [], shard, env }: SuiteOptions & { projects?: string[] },
 ): Promise<Count> {
-  const file = freshFile(project ?? 'files')
-  const orderFile = freshFile(`${project ?? 'files'}-order`)
+  const [report, filesReport] = [freshFile(name), freshFile(`${name}-files`)]
 
-  // When suites run in parallel, a line for each file would bury the totals.
-  const reporters = [
-    `--reporter=${later ? 'minimal' : 'default'}`,
-    '--reporter=json',
-    `--outputFile.json=${file}`,
-    '--reporter=./tests/support/runner/file-order.ts',
-    '--reporter=./tests/support/runner/progress-reporter.ts',
-  ]
-  const args = ['run', ...(project ? ['--project', project] : []), ...files, ...reporters]
-  const { code, output } = await runTool('vitest', args, {
-    show: !later,
-    env: { ...env, QUORUM_TEST_ORDER_REPORT: orderFile },
+  const chosen = [...projects.map((project) => `--project=${project}`), ...files, ...shardArgs(shard)]
+  const reporters = ['default', 'json', './tests/support/runner/file-order.ts'].map((one) => `--reporter=${one}`)
+  const { code } = await runTool('vitest', ['run', ...chosen, ...reporters, `--outputFile.json=${report}`], {
+    show: true,
+    env: { ...env, QUORUM_TEST_FILES_REPORT: filesReport },
   })
-  if (later) console.log(output)
 
   return countOrFail(code, () => ({
-    ...countVitest(readFileSync(file, 'utf8')),
-    orders: JSON.parse(readFileSync(orderFile, 'utf8')),
+    ...countVitest(readFileSync(report, 'utf8')),
+    files: JSON.parse(readFileSync(filesReport, 'utf8')),
   }))
 }
 
-/** Runs Playwright with this Chromium against the production build: all tests, or only these files on a separate site. */
-export async function playwright(
-  chromium: string,
-  { files = [], env = {} }: SuiteOptions & { files?: string[] } = {},
-): Promise<Count> {
-  const file = freshFile('e2e')
-  const args = playwrightArgs(files)
-  const { code } = await runTool('playwright', args, { show: true, env: { ...env, QUORUM_E2E_CHROMIUM: chromium } })
-  return countOrFail(code, () => countPlaywright(readFileSync(file, 'utf8')))
+/** Runs Playwright with this Chromium against the production build: a tier's tests, or only these files. */
+export async function playwright(chromium: string, { files = [], shard, env }: SuiteOptions): Promise<Count> {
+  const report = freshFile('e2e')
+
+  const { code } = await runTool('playwright', [...playwrightArgs(files), ...shardArgs(shard)], {
+    show: true,
+    // In a terminal, Playwright would write over the lines of Vitest, which runs beside it.
+    env: { ...env, QUORUM_E2E_CHROMIUM: chromium, PLAYWRIGHT_FORCE_TTY: '0' },
+  })
+
+  return countOrFail(code, () => countPlaywright(readFileSync(report, 'utf8')))
 }
+
+const shardArgs = (shard: string | undefined) => (shard === undefined ? [] : [`--shard=${shard}`])
 
 /** Without `--no-deps`, Playwright would also run all the projects that follow those of the files. */
 export function playwrightArgs(files: string[]): string[] {
@@ -129,13 +115,8 @@ export function countVitest(report: string): Count {
 /** The counts in a Playwright JSON report. */
 export function countPlaywright(report: string): Count {
   const { expected, unexpected, flaky, skipped } = JSON.parse(report).stats
-  return {
-    passed: expected + flaky,
-    failed: unexpected,
-    skipped,
-    tests: resultsIn(report),
-    orders: workerOrdersIn(report),
-  }
+  const tests = resultsIn(report)
+  return { passed: expected + flaky, failed: unexpected, skipped, tests, files: fileRunsOf(tests) }
 }
 
 /** The last line of a test run. */

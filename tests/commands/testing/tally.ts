@@ -2,7 +2,6 @@ import { printStep } from '#lib/cli/command/steps'
 import { environmentNames } from '#lib/env'
 import { commandsToRepeat, failures, hasFailed, type Result, skips } from '#tests/commands/testing/results'
 import { type Count, lastLine } from '#tests/commands/testing/suites'
-import { filesTooLong } from '#tests/commands/testing/too-long'
 
 type NamedCount = Count & { name: string }
 
@@ -45,7 +44,6 @@ export function newTally(): Tally {
 export function printSummary(tally: Tally): boolean {
   const sum = tally.sum()
 
-  printFilesTooLong(tally.results())
   for (const suite of tally.suites()) printOrdersIfFailed(suite)
   if (sum.skipped > 0) console.log(`\nSkipped:\n${skips(tally.results()).join('\n')}`)
   if (sum.failed > 0) console.log(`\nFailed:\n${failures(tally.results()).join('\n')}`)
@@ -60,21 +58,10 @@ export function warningLineOf(warning: string, { GITHUB_ACTIONS }: Record<string
   return GITHUB_ACTIONS === 'true' ? `::warning::${warning}` : `Warning: ${warning}`
 }
 
-/** Only a hint, because a busy machine makes every file long. */
-function printFilesTooLong(tests: Result[]): void {
-  const lines = filesTooLong(tests)
-  if (lines.length === 0) return
-
-  console.log(
-    `\nToo long for npm test. If they stay so on an idle machine, add .slow to their names:\n${lines.join('\n')}`,
-  )
-}
-
 /** A failure may come from an earlier file of the same worker. */
-function printOrdersIfFailed({ name, failed, orders = [], tests = [] }: NamedCount): void {
-  if (failed === 0 || orders.every((files) => files.length < 2)) return
-
-  console.log(`\nEach worker’s files in order (${name}):\n${commandsToRepeat(orders, tests).join('\n')}`)
+function printOrdersIfFailed({ name, files = [], tests = [] }: NamedCount): void {
+  const commands = commandsToRepeat(files, tests)
+  if (commands.length > 0) console.log(`\nThe files that shared a worker with a failure (${name}):\n${commands.join('\n')}`)
 }
 
 /** Removes the settings of a local site from the environment, because tests bring their own. */

@@ -1,30 +1,30 @@
 import { parseArgs } from 'node:util'
+import { Refusal } from '#lib/cli/command/refusal'
 import { runCommand } from '#lib/cli/command/steps'
 import { ensureBuild } from '#lib/cli/serve/build'
 import { ensureChromium } from '#tests/commands/testing/browser'
 import { fakeTimeEnvOfDate } from '#tests/commands/testing/clock'
 import { inOrderEnv, runFiles } from '#tests/commands/testing/files'
-import { chooseHalves, type Half } from '#tests/commands/testing/halves'
-import { withProgress } from '#tests/commands/testing/progress'
-import { slowest } from '#tests/commands/testing/results'
-import { type Count, deleteTestSiteData, type Project, playwright, vitest } from '#tests/commands/testing/suites'
+import { type Count, deleteTestSiteData, playwright, type SuiteOptions, vitest } from '#tests/commands/testing/suites'
 import { clearSiteSettings, newTally, printSummary, type Tally } from '#tests/commands/testing/tally'
+import { reportFileTimes } from '#tests/commands/testing/times'
 import type { Tier } from '#tests/support/runner/tiers'
 
-/** The suites of a run. Those that need the production build wait for it. */
-export type Suites = { tally: Tally; project(name: Project): () => Promise<Count>; browser(): Promise<Count> }
+/** The suites of a run. `browser` waits for the production build. */
+export type Suites = { tally: Tally; projects(names: string[]): Promise<Count>; browser(): Promise<Count> }
 
-const options = { date: { type: 'string' }, half: { type: 'string' }, 'in-order': { type: 'boolean' } } as const
+const options = { date: { type: 'string' }, shard: { type: 'string' }, 'in-order': { type: 'boolean' } } as const
 
 /**
  * Runs one of the two tiers of tests, to the end even after failures, and prints the total. With `-- FILE...` it runs only
  * these files. With `-- --date 2028-02-29` the tests, their sites and databases run on that date. With `--in-order`
- * the files run in one worker, in the given order. Only the slow tier takes `--half`.
+ * the files run in one worker, in the given order. Only the slow tier takes `--shard 1/4`, which both runners get.
  */
-export function runTier(tier: Tier, run: (suites: Suites, halves: Half[]) => Promise<void>): Promise<void> {
+export function runTier(tier: Tier, run: (suites: Suites) => Promise<void>): Promise<void> {
   return runCommand(async (lifecycle) => {
     const { values, positionals: files } = parseArgs({ allowPositionals: true, options })
-    const halves = chooseHalves(values.half, files)
+    if (values.shard !== undefined && files.length > 0) throw new Refusal('Name either files or --shard, not both.')
+
     const order = values['in-order'] ? inOrderEnv(files) : {}
     const env = { ...order, ...(await fakeTimeEnvOfDate(values.date)) }
     clearSiteSettings()
@@ -33,29 +33,23 @@ export function runTier(tier: Tier, run: (suites: Suites, halves: Half[]) => Pro
     if (files.length > 0) await runFiles(lifecycle, tally, { files, env })
     else {
       deleteTestSiteData()
-      await lifecycle.open(() => run(suitesOf(tier, tally, env), halves))
+      await lifecycle.open(() => run(suitesOf(tier, tally, { env, shard: values.shard })))
       deleteTestSiteData()
-      console.log(`\nThe slowest tests:\n${slowest(tally.results()).join('\n')}`)
+      const times = tally.suites().flatMap((suite) => suite.files ?? [])
+      reportFileTimes(times, `tests/.results/times-${tier}.txt`)
     }
     process.exitCode = printSummary(tally) ? 0 : 1
   })
 }
 
-function suitesOf(tier: Tier, tally: Tally, env: Record<string, string>): Suites {
+function suitesOf(tier: Tier, tally: Tally, { env, shard }: SuiteOptions): Suites {
   // Chromium is installed, if needed, while the first suites run.
   const chromium = ensureChromium()
   chromium.catch(() => {})
 
-  const project = (name: Project) => async () => {
-    if (name !== 'unit' && name !== 'integration') await ensureBuild()
-    return withProgress(name, (progress) => vitest(name, { env: { ...env, ...progress }, later: true }))
-  }
   const browser = async () => {
     await ensureBuild()
-    const path = await chromium
-    return withProgress('browsers', (progress) =>
-      playwright(path, { env: { ...env, ...progress, QUORUM_E2E_TIER: tier } }),
-    )
+    return playwright(await chromium, { env: { ...env, QUORUM_E2E_TIER: tier }, shard })
   }
-  return { tally, project, browser }
+  return { tally, browser, projects: (projects) => vitest(tier, { projects, env, shard }) }
 }

@@ -7,8 +7,6 @@ import { eventIdOf, expectDraft, openNotesMenu, publishFromReview } from '#tests
 import { awaitConfirmCode, awaitSeatMail, expectSeatSaved, joinBoardAs } from '#tests/support/browser/guest'
 import { OwnSite } from '#tests/support/sites/own-site'
 
-// @essential because it is what every newcomer tries first.
-
 // The tour of docs/first-event.md. It closes the board of the sample's next event, so it has a site of its own.
 // Like a reader's site, that one starts with an empty data folder.
 

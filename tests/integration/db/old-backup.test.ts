@@ -5,8 +5,6 @@ import { backupFileOf } from '#tests/integration/db/released-site'
 import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { expectRowsOf } from './backup-rows.ts'
 
-// @essential because an old backup must open.
-
 // The oldest backup goes through the most migrations. It has its own file so that `npm test` can run it without the others.
 
 it('opens a backup of 0.1.0 with all rows, as a public site', async () => {

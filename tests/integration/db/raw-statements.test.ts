@@ -1,4 +1,3 @@
-// @essential because it finds most renamed columns in `npm test`, although a statement’s own test may be a slow one.
 // It can’t see a column that only these name: a fragment that is imported or built by a function, or a statement that
 // it skips, for such a fragment, for an untyped parameter, or because its text is made at run time. That is up to a
 // third of the statements. Nor does it check the types of rows. After a rename, also search for the old name.

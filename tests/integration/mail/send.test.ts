@@ -22,8 +22,6 @@ import { makeCertificate } from '#tests/support/network/certificate'
 import { freePort } from '#tests/support/network/ports'
 import { allowLog } from '#tests/support/runner/strict-log'
 
-// @essential because no email may get lost.
-
 allowLog('a mail was not accepted')
 
 const local = env()

@@ -32,8 +32,6 @@ import { publishAndSendNow } from '#tests/integration/support/notes'
 import { fromNow, hour } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
 
-// @essential because it tests who may see the notes.
-
 const said = 'The outage was our fault'
 const formats = ['md', 'csv', 'json'] as const
 

@@ -212,7 +212,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
     send: ({ event: { id } }) => ({ id, topics: '' }),
   },
   'organize/events/[id]/send-topics/actions.ts sendTopics': {
-    // The event is years ahead. topics-message-and-shown-names.slow.spec.ts sends them.
+    // The event is years ahead. topics-message-and-shown-names.spec.ts sends them.
     cells: organizersOnly.replace('done', 'not-offered'),
     send: ({ event: { id } }) => ({ id, topics: '' }),
   },
@@ -466,7 +466,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
   'organize/mail/actions.ts switchReminder': { cells: organizersOnly, send: () => ({ reminder: 'week', to: 'on' }) },
   'organize/mail/actions.ts tryNow': { cells: organizersOnly },
   'organize/mail/actions.ts tryOut': { cells: organizersOnly },
-  // A valid form would replace the shared site. tests/integration/sample/community-setup.slow.test.ts checks who may send one.
+  // A valid form would replace the shared site. tests/integration/sample/community-setup.test.ts checks who may send one.
   '(site)/welcome/actions.ts start': { cells: 'invalid' },
   '(site)/welcome/actions.ts chooseLanguage': { cells: 'invalid' },
   'organize/actions.ts hideChecklist': { cells: organizersOnly },

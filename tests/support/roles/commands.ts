@@ -36,7 +36,7 @@ const line = { kind: 'note', text: 'Said.' }
 /** Every board command. Those that depend on ownership appear twice, for `mine` and `theirs`. */
 export const commandRows: Readonly<Record<string, Row>> = {
   propose: { cells: participants, send: () => ({ title: 'Tea' }) },
-  // Needs topics from earlier events: tested in `carry.slow.test`.
+  // Needs topics from earlier events: tested in `carry.test`.
   'carry-in': {
     cells: `not-joined ${'no-such-earlier-topic '.repeat(6)}`,
     send: ({ mine, theirs }) => ({ fromBoardId: mine, fromTopicId: theirs }),
@@ -84,7 +84,7 @@ export const commandRows: Readonly<Record<string, Row>> = {
   'start-over': { cells: moderators, on: 'closed' },
   'change-name': { cells: `not-joined 200 ${'guests-only '.repeat(5)}`, send: () => ({ name: 'Johnny' }) },
   'set-tables': { cells: moderators, send: () => ({ count: 2 }) },
-  // Who may run a table of a split room: tested in `tables.slow.test`.
+  // Who may run a table of a split room: tested in `tables.test`.
   sit: { cells: `not-joined ${'no-such-table '.repeat(6)}`, send: () => ({ table: 1 }) },
   'name-table': { cells: refusing('no-such-table'), send: () => ({ table: 1, name: 'Online' }) },
   'start-topic': { cells: moderators, on: 'discussing', send: ({ mine }) => ({ topicId: mine }) },
@@ -127,7 +127,7 @@ export const commandRows: Readonly<Record<string, Row>> = {
   'edit-line theirs': { cells: strictly, on: 'discussing', send: ({ theirLine }) => ({ lineId: theirLine, ...line }) },
   'remove-line mine': { cells: participants, on: 'discussing', send: ({ myLine }) => ({ lineId: myLine }) },
   'remove-line theirs': { cells: authors, on: 'discussing', send: ({ theirLine }) => ({ lineId: theirLine }) },
-  // Readers need a live meeting: tested in `onlookers.slow.test`.
+  // Readers need a live meeting: tested in `onlookers.test`.
   'let-in': {
     cells: `not-joined ${'onlooker '.repeat(4)} 200 200`,
     send: ({ somebody }) => ({ participantIds: [somebody] }),

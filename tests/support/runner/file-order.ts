@@ -5,8 +5,14 @@ import { BaseSequencer, type Reporter, type TestModule, type TestSpecification }
 
 // Timing decides which files share a worker. These two record that order, and repeat it.
 
-/** Writes each worker's files, in the order in which it ran them, to the JSON file that QUORUM_TEST_ORDER_REPORT names. */
-export default class FileOrderReporter implements Reporter {
+/** How long a test file took. Only Vitest's files have a `worker`, with whose other files they share a process. */
+export type FileRun = { file: string; ms: number; worker?: string }
+
+/**
+ * Writes the files, in the order in which they began, to the JSON file that QUORUM_TEST_FILES_REPORT names. Vitest's own
+ * JSON report has no workers, and leaves imports and hooks out of a file's time.
+ */
+export default class FileRunReporter implements Reporter {
   readonly #begun: TestModule[] = []
 
   // Not at a file's end, because a file that kills its worker has none.
@@ -15,15 +21,22 @@ export default class FileOrderReporter implements Reporter {
   }
 
   onTestRunEnd(): void {
-    const workers = Map.groupBy(this.#begun, (file) => `${file.project.name} ${file.diagnostic().concurrencyId}`)
-    const orders = [...workers.values()].map((files) => files.map(({ moduleId }) => relative('.', moduleId)))
+    writeFileSync(process.env.QUORUM_TEST_FILES_REPORT ?? '', JSON.stringify(this.#begun.map(fileRunOf)))
+  }
+}
 
-    writeFileSync(process.env.QUORUM_TEST_ORDER_REPORT ?? '', JSON.stringify(orders))
+function fileRunOf(file: TestModule): FileRun {
+  const { setupDuration, collectDuration, duration, concurrencyId } = file.diagnostic()
+
+  return {
+    file: relative('.', file.moduleId),
+    ms: setupDuration + collectDuration + duration,
+    worker: `${file.project.name} ${concurrencyId}`,
   }
 }
 
 /** A new clone has no timings, so Vitest starts with the largest files. The season's is small, but takes longest. */
-const isSeason = ({ moduleId }: TestSpecification) => moduleId.endsWith('/season.slow.test.ts')
+const isSeason = ({ moduleId }: TestSpecification) => moduleId.endsWith('/season.test.ts')
 
 /** Runs the files in the order of QUORUM_TEST_ORDER, a JSON list. Without it, the slowest come first. */
 export class GivenOrderSequencer extends BaseSequencer {

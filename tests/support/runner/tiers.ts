@@ -1,19 +1,22 @@
 /** `npm test` runs the quick tier, and `npm run test:slow` the slow one. */
 export type Tier = 'quick' | 'slow'
 
-/** The tier of a unit, integration or browser test file, by its name. */
-export function tierOf(file: string): Tier {
-  return /\.slow\.(?:test|spec)\.tsx?$/.test(file) ? 'slow' : 'quick'
-}
+/** The unit files of the slow tier. */
+export const slowUnitFiles = 'tests/unit/**/*.slow.test.{ts,tsx}'
 
-/**
- * A comment line that makes an exception for its file, followed by the reason.
- * - `// @essential`: stays in the quick tier, however long it takes.
- * - `// @not-in-check`: a unit file that `npm run check` runs only if it has changed itself.
- */
-export type Mark = 'essential' | 'not-in-check'
+/** The integration files of the quick tier. */
+export const quickIntegrationFiles = [
+  // No seat is sold twice, no one gets past the vote limit, and no email is lost.
+  'tests/integration/events/seats-and-waitlist/seats.test.ts',
+  'tests/integration/board/write/queue.test.ts',
+  'tests/integration/mail/send.test.ts',
+  // Who may see names and notes.
+  'tests/integration/board/rules/one-privacy.test.ts',
+  'tests/integration/notes/record.test.ts',
+  // An old backup opens, and the SQL that we write fits the schema.
+  'tests/integration/db/old-backup.test.ts',
+  'tests/integration/db/raw-statements.test.ts',
+]
 
-/** Whether the text of a test file has this mark. */
-export function hasMark(text: string, mark: Mark): boolean {
-  return new RegExp(`^// @${mark}\\b`, 'm').test(text)
-}
+/** The browser files of the quick tier: a guest's RSVP, and an hour on the board. */
+export const quickBrowserFiles = ['tests/e2e/events/rsvp.spec.ts', 'tests/e2e/evening/tour.spec.ts']

@@ -175,11 +175,11 @@ export const sitePages: Readonly<Record<string, Seen>> = {
 /** Pages without a check, with the reason. */
 export const unseen: Readonly<Record<string, string>> = {
   '(site)/[...path]/page.tsx': 'rsvp.spec.ts opens it for an unknown URL',
-  '(account)/invitation/[token]/page.tsx': 'invitation.slow.spec.ts checks it with the link of a subscriber',
-  '(account)/j/[token]/page.tsx': 'join-online.slow.spec.ts checks it with the link of a guest',
-  '(account)/notes-request/[token]/page.tsx': 'phones.slow.spec.ts checks it with the link of a walk-in',
+  '(account)/invitation/[token]/page.tsx': 'invitation.spec.ts checks it with the link of a subscriber',
+  '(account)/j/[token]/page.tsx': 'join-online.spec.ts checks it with the link of a guest',
+  '(account)/notes-request/[token]/page.tsx': 'phones.spec.ts checks it with the link of a walk-in',
   '(account)/feedback/[token]/page.tsx': 'its link comes with the notes of a past event',
-  '(account)/reminders/[token]/page.tsx': 'links-on-phones.slow.spec.ts checks it with the link of a reminder',
+  '(account)/reminders/[token]/page.tsx': 'links-on-phones.spec.ts checks it with the link of a reminder',
   '(account)/still-meeting/[token]/page.tsx': 'its link comes when a series falls quiet',
   '(account)/undo-series/[token]/page.tsx': 'its link comes with the booking of a series',
   '(account)/rejoin-series/[token]/page.tsx': 'its link comes when a regular has left',

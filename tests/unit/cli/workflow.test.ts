@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { halves } from '#tests/commands/testing/halves'
 
 const folder = '.github/workflows'
 const workflows = readdirSync(folder).map((name) => readFileSync(`${folder}/${name}`, 'utf8'))
@@ -16,7 +15,7 @@ it('runs the same commands as contributors', () => {
   expect(ours.filter((line) => /^ +(?:- )?run:/.test(line)).map((line) => line.trim())).toEqual([
     '- run: npm audit --audit-level=high',
     '- run: npm test',
-    `- run: npm run test:slow -- --half \${{ matrix.half }}`,
+    `- run: npm run test:slow -- --shard \${{ matrix.shard }}/\${{ strategy.job-total }}`,
     '- run: npm test',
     '- run: npm run test:browsers',
     '- run: npm run check -- tests/own-sites/first-start.test.ts',
@@ -32,8 +31,8 @@ it('gives each tier a job that waits for no other', () => {
   }
 })
 
-it('has a job for each half of the slow tier', () => {
-  expect(read('test').jobs.slow.strategy).toEqual({ 'fail-fast': false, matrix: { half: Object.keys(halves) } })
+it('has a job for each shard of the slow tier, from the first to the last', () => {
+  expect(read('test').jobs.slow.strategy).toEqual({ 'fail-fast': false, matrix: { shard: [1, 2, 3, 4] } })
 })
 
 it('runs npm test on macOS and from an older Node, and audits pull requests', () => {

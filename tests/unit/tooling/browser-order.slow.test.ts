@@ -25,7 +25,7 @@ const failingTest = (name: string) => `import { appendFileSync } from 'node:fs';
     throw new Error('on purpose')
   })`
 
-const inOrder = ['events/rsvp', 'board/short-timeboxes.slow', 'resources/mentions.slow', 'log']
+const inOrder = ['events/rsvp', 'board/short-timeboxes', 'resources/mentions', 'log']
 const oneByOne = (names: string[]) => names.flatMap((name) => [`${name} begins`, `${name} ends`])
 
 beforeAll(() => {
@@ -50,6 +50,6 @@ it('runs the files that must be alone after the others, and then the log’s, wh
   expect(await stepsOfRun([])).toEqual(oneByOne(inOrder))
 })
 
-it.each(['events/rsvp', 'resources/mentions.slow'])('runs only %s if that file is named', async (name) => {
+it.each(['events/rsvp', 'resources/mentions'])('runs only %s if that file is named', async (name) => {
   expect(await stepsOfRun([`${name}.spec.ts`])).toEqual(oneByOne([name]))
 })

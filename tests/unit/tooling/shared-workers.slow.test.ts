@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { runTool } from '#lib/cli/command/run'
 import { inOrderEnv } from '#tests/commands/testing/files'
 import { type Result, resultsIn } from '#tests/commands/testing/results'
+import type { FileRun } from '#tests/support/runner/file-order'
 
 // Runs Vitest itself, with our configuration, on files that are written here.
 
@@ -41,8 +42,8 @@ const bodies = {
 const imports = `import { spawn } from 'node:child_process'; import dgram from 'node:dgram'; import { once } from 'node:events'
   import http from 'node:http'; import net from 'node:net'; import { expect, it } from 'vitest'; import { log } from '#lib/log'`
 
-async function run(names: string[], env: Record<string, string>): Promise<{ tests: Result[]; orders: string[][] }> {
-  const [report, orders] = [join(folder, 'report.json'), join(folder, 'orders.json')]
+async function run(names: string[], env: Record<string, string>): Promise<{ tests: Result[]; files: FileRun[] }> {
+  const [report, files] = [join(folder, 'report.json'), join(folder, 'files.json')]
   const reporters = [
     '--reporter=json',
     `--outputFile.json=${report}`,
@@ -50,9 +51,9 @@ async function run(names: string[], env: Record<string, string>): Promise<{ test
   ]
   const args = ['run', '--root=.', `--config=${folder}/config.ts`, ...reporters, ...names.map(pathOf)]
 
-  await runTool('vitest', args, { env: { ...env, QUORUM_TEST_ORDER_REPORT: orders } })
+  await runTool('vitest', args, { env: { ...env, QUORUM_TEST_FILES_REPORT: files } })
 
-  return { tests: resultsIn(readFileSync(report, 'utf8')), orders: JSON.parse(readFileSync(orders, 'utf8')) }
+  return { tests: resultsIn(readFileSync(report, 'utf8')), files: JSON.parse(readFileSync(files, 'utf8')) }
 }
 
 beforeAll(() => {
@@ -74,7 +75,11 @@ describe('files in a given order', () => {
   }, 120_000)
 
   it('run in one worker, in that order', () => {
-    expect(ran.orders).toEqual([names.map(pathOf)])
+    expect(ran.files).toMatchObject(names.map((name) => ({ file: pathOf(name), worker: 'unit 1' })))
+  })
+
+  it('have a time that includes what follows their last test', () => {
+    expect(ran.files.find(({ file }) => file === pathOf('late'))?.ms).toBeGreaterThan(150)
   })
 
   it.each([
@@ -103,9 +108,9 @@ describe('files in a given order', () => {
 })
 
 it('reports the files of each worker apart', async () => {
-  const { orders } = await run(['late', 'tidy'], { QUORUM_TEST_WORKERS: '2' })
+  const { files } = await run(['late', 'tidy'], { QUORUM_TEST_WORKERS: '2' })
 
-  expect(orders.toSorted()).toEqual([[pathOf('late')], [pathOf('tidy')]])
+  expect(files.map(({ worker }) => worker).sort()).toEqual(['unit 1', 'unit 2'])
 })
 
 it.each([[[]], [['tests/unit']], [['tests/unit/missing.test.ts']]])('refuses to run %j in order', (files) => {

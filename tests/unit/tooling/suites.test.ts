@@ -1,6 +1,5 @@
 import { resolve } from 'node:path'
 import { afterEach, expect, it, vi } from 'vitest'
-import { resultsIn, slowest } from '#tests/commands/testing/results'
 import { countPlaywright, countVitest, lastLine } from '#tests/commands/testing/suites'
 import { newTally, printSummary } from '#tests/commands/testing/tally'
 
@@ -37,18 +36,13 @@ it('reads a Playwright report', () => {
   expect(countPlaywright(report)).toMatchObject({ passed: 6, failed: 1, skipped: 2 })
 })
 
-it('lists the slowest tests of all suites', () => {
-  const assertionResults = [
-    { fullName: 'votes', duration: 1_500 },
-    { fullName: 'waits', duration: null },
-  ]
-  const unit = { ...vitestReport, testResults: [{ name: resolve('tests/unit/a.test.ts'), assertionResults }] }
-  const spec = { title: 'a visitor', file: 'rsvp.spec.ts', tests: [{ results: [{ duration: 20_000 }] }] }
-  const browser = { suites: [{ suites: [{ specs: [spec] }] }] }
-  const times = [unit, browser].flatMap((report) => resultsIn(JSON.stringify(report)))
-  expect(slowest(times, 2)).toEqual([
-    '  20.0 s  tests/e2e/rsvp.spec.ts: a visitor',
-    '   1.5 s  tests/unit/a.test.ts: votes',
+it('adds up the times of a browser file’s tests', () => {
+  const spec = (file: string, duration: number) => ({ file, tests: [{ results: [{ duration }] }] })
+  const specs = [spec('a.spec.ts', 5), spec('b.spec.ts', 2), spec('a.spec.ts', 1)]
+
+  expect(countPlaywright(JSON.stringify({ stats: {}, suites: [{ suites: [{ specs }] }] })).files).toEqual([
+    { file: 'tests/e2e/a.spec.ts', ms: 6 },
+    { file: 'tests/e2e/b.spec.ts', ms: 2 },
   ])
 })
 
@@ -106,45 +100,19 @@ it('continues after a suite that crashes, and counts it as failed', async () => 
   expect(tally.sum()).toEqual({ passed: 2, failed: 1, skipped: 1 })
 })
 
-it('prints each worker’s files of a failed suite as a command, and none of a suite that passed', async () => {
+it('prints a failed file, with those that came before it in its worker, as a command', async () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
-  const orders = [['c.test.ts', 'tests/unit/a.test.ts'], ['b.test.ts']]
+  const workers = { 'c.test.ts': '1', 'b.test.ts': '2', 'tests/unit/a.test.ts': '1', 'd.test.ts': '2', 'e.test.ts': '1' }
+  const files = Object.entries(workers).map(([file, worker]) => ({ file, worker, ms: 0 }))
   const tally = newTally()
-  await tally.run('unit', async () => ({ ...countVitest(JSON.stringify(vitestReport)), orders }))
-  await tally.run('integration', async () => ({
-    passed: 2,
-    failed: 0,
-    skipped: 0,
-    orders: [['d.test.ts', 'e.test.ts']],
-  }))
+  await tally.run('unit', async () => ({ ...countVitest(JSON.stringify(vitestReport)), files }))
   log.mockClear()
 
   printSummary(tally)
 
   expect(log.mock.calls[0]?.[0].split('\n')).toEqual([
     '',
-    'Each worker’s files in order (unit):',
-    '  worker 1, which had a failure:',
-    '      npm test -- --in-order c.test.ts tests/unit/a.test.ts',
-    '  worker 2:',
-    '      npm test -- --in-order b.test.ts',
-  ])
-  expect(log.mock.calls.join()).not.toContain('d.test.ts')
-})
-
-it('reads each worker’s files from a Playwright report', () => {
-  const spec = (file: string, parallelIndex: number, second: number) => ({
-    file,
-    tests: [{ results: [{ parallelIndex, startTime: `2027-01-01T00:00:0${second}Z` }] }],
-  })
-  const specs = [spec('a.spec.ts', 0, 5), spec('b.spec.ts', 1, 2), spec('c.spec.ts', 0, 1), spec('c.spec.ts', 0, 3)]
-  const report = JSON.stringify({
-    stats: {},
-    suites: [{ suites: [{ specs: [...specs, spec('skipped.spec.ts', -1, 0)] }] }],
-  })
-
-  expect(countPlaywright(report).orders).toEqual([
-    ['tests/e2e/c.spec.ts', 'tests/e2e/a.spec.ts'],
-    ['tests/e2e/b.spec.ts'],
+    'The files that shared a worker with a failure (unit):',
+    '  npm test -- --in-order c.test.ts tests/unit/a.test.ts',
   ])
 })

@@ -1,26 +1,29 @@
-import { afterEach, expect, it, vi } from 'vitest'
-import { readSources } from '#tests/architecture/files'
+import { existsSync, mkdtempDisposableSync, readFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { findTestFile } from '#tests/commands/testing/files'
-import { newTally, printSummary } from '#tests/commands/testing/tally'
-import { filesTooLong } from '#tests/commands/testing/too-long'
-import { hasMark, tierOf } from '#tests/support/runner/tiers'
+import { quickProjects, slowProjects } from '#tests/commands/testing/suites'
+import { reportFileTimes } from '#tests/commands/testing/times'
+import { quickBrowserFiles, quickIntegrationFiles } from '#tests/support/runner/tiers'
+import config from '../../../vitest.config.ts'
 
-afterEach(() => vi.restoreAllMocks())
+it('has every project in exactly one tier, unless another command runs it', () => {
+  const projects = config.test?.projects as { test: { name: string } }[]
+  const inOtherCommands = ['browsers', 'server']
 
-const took = (file: string, ...seconds: number[]) =>
-  seconds.map((time) => ({ name: `tests/${file}: a test`, ms: time * 1000 }))
+  expect([...quickProjects, ...slowProjects, ...inOtherCommands].sort()).toEqual(
+    projects.map(({ test }) => test.name).sort(),
+  )
+})
 
-it.each([
-  ['tests/integration/board/store/carry.slow.test.ts', 'slow'],
-  ['tests/unit/a.slow.test.tsx', 'slow'],
-  ['cafe.slow.spec.ts', 'slow'],
-  ['tests/unit/slow.test.ts', 'quick'],
-  ['slow-phone.spec.ts', 'quick'],
-])('takes the tier from the name %s', (file, tier) => expect(tierOf(file)).toBe(tier))
+it('names only files that exist as those of the quick tier', () => {
+  expect([...quickIntegrationFiles, ...quickBrowserFiles].filter((file) => !existsSync(file))).toEqual([])
+})
 
 it.each([
   ['tests/unit/lru.test.ts', 'tests/unit/lru.test.ts'],
-  ['tests/e2e/evening/cafe.spec.ts', 'tests/e2e/evening/cafe.slow.spec.ts'],
+  ['tests/unit/tooling/projects.test.ts', 'tests/unit/tooling/projects.slow.test.ts'],
   ['votes.test.ts', 'votes.test.ts'],
 ])('runs %s as %s', (name, file) => expect(findTestFile(name)).toBe(file))
 
@@ -28,40 +31,16 @@ it('refuses to run a test file that is in neither tier', () => {
   expect(() => findTestFile('tests/unit/missing.test.ts')).toThrow('no test file tests/unit/missing.test.ts')
 })
 
-it('names the quick files whose tests together reach the limit of their kind, the longest first', () => {
-  const tests = [
-    ...took('integration/long.test.ts', 1, 1),
-    ...took('integration/short.test.ts', 1.9),
-    ...took('unit/long.test.ts', 4),
-    ...took('unit/short.test.ts', 3.9),
-    ...took('e2e/long.spec.ts', 61),
-  ]
+it('keeps the time of each file, and prints the slowest twenty', () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'quorum-times-'))
+  const path = join(folder.path, 'times.txt')
+  const print = vi.spyOn(console, 'log').mockReturnValue()
+  onTestFinished(() => print.mockRestore())
+  const files = Array.from({ length: 25 }, (_, at) => ({ file: `${at}.test.ts`, ms: at * 1_500 }))
 
-  expect(filesTooLong(tests)).toEqual([
-    '  61.0 s  tests/e2e/long.spec.ts (limit: 60 s)',
-    '   4.0 s  tests/unit/long.test.ts (limit: 4 s)',
-    '   2.0 s  tests/integration/long.test.ts (limit: 2 s)',
-  ])
-})
+  reportFileTimes(files, path)
 
-it.each(['unit/a.slow.test.ts', 'site/a.test.ts', 'e2e/evening/tour.spec.ts'])('lets %s take long', (file) => {
-  expect(filesTooLong(took(file, 600))).toEqual([])
-})
-
-it('names a long file at the end of a run, which still passes', async () => {
-  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
-  const tally = newTally()
-  await tally.run('unit', async () => ({ passed: 1, failed: 0, skipped: 0, tests: took('unit/long.test.ts', 9) }))
-
-  expect(printSummary(tally)).toBe(true)
-  expect(log.mock.calls.join()).toMatch(/add \.slow to their names:\n +9\.0 s {2}tests\/unit\/long\.test\.ts/)
-})
-
-it('has marks that agree with the names of their files', () => {
-  const sources = readSources()
-  const tiersWith = (mark: Parameters<typeof hasMark>[1]) =>
-    new Set(sources.filter(({ text }) => hasMark(text, mark)).map(({ path }) => tierOf(path)))
-
-  expect(tiersWith('essential')).toEqual(new Set(['quick']))
-  expect(tiersWith('not-in-check')).toEqual(new Set(['slow']))
+  const kept = readFileSync(path, 'utf8').trimEnd().split('\n')
+  expect([kept.length, kept[0], kept.at(-1)]).toEqual([25, '  36.0 s  24.test.ts', '   0.0 s  0.test.ts'])
+  expect(print.mock.calls.join().split('\n').slice(2)).toEqual(kept.slice(0, 20))
 })

@@ -7,8 +7,6 @@ import { pluralFormsOf, translationProblemOf } from '#lib/translation/check-tran
 import { updatedCatalogsOf } from '#tests/support/translation/extract-texts'
 import { parseSource, sourcePaths, textProblemsIn } from '#tests/support/translation/source-texts'
 
-// @essential because most changes touch a text.
-
 const files = sourcePaths().map((path) => parseSource(path))
 
 describe('the source', () => {

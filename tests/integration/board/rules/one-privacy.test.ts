@@ -19,8 +19,6 @@ import { actorOf } from '#tests/integration/support/closed-meeting'
 import { anEvent, day, fromNow, hour } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
 
-// @essential because it tests who may see the names on a private board.
-
 const running = (change: Partial<Prisma.EventUncheckedCreateInput>) =>
   anEvent({ startsAt: fromNow(-hour / 2), endsAt: fromNow(hour / 2), ...change })
 const namesFor = async (claim: Claim, boardId: string) =>

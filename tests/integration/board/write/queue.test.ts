@@ -26,8 +26,6 @@ import { whilePagesWait } from '#tests/integration/support/full-pool'
 import { statementsOf, waitingForLocks } from '#tests/integration/support/statements'
 import { replay, withoutWords } from '#tests/support/board/replay'
 
-// @essential because no one may get past the vote limit.
-
 const found = async (boardId: string): Promise<StoredBoard> => {
   const there = await readBoard(db(), boardId)
   if (!there) throw new Error('There is no board.')

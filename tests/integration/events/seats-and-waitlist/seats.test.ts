@@ -18,8 +18,6 @@ import { deliver, mailbox, outbox, queued } from '#tests/integration/support/mai
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/community/factories'
 
-// @essential because no seat may be sold twice.
-
 const confirm = (link: string) => actByRsvpLink(visitor, link, { action: 'confirm', name: 'Ana' }, 'a test')
 
 /** Requests and confirms an RSVP. Returns the link. */

@@ -54,7 +54,7 @@ describe('as root', needs('root', isRoot), () => {
     },
   )
 
-  // The databases of embedded.slow.test.ts run so: their folder is such a one.
+  // The databases of embedded.test.ts run so: their folder is such a one.
   it('runs in place if only root can enter the folder', needs('user namespaces', namespaces), async () => {
     const folder = await makeFolder(0o700)
     const { prefix, home } = await chooseLaunchConfig(folder)

@@ -47,7 +47,7 @@ it('covers every command that the Organize pages call', () => {
   // These change nothing that readers see. The save that follows them is logged.
   const beforeSaving = ['autosaveText', 'listLinkSuggestions', 'previewText', 'readEventForm', 'uploadPicture']
   // The first only hides a hint for organizers. The second calls `createSeries`, which is logged.
-  // The third calls `announceEvent` and `saveOrSendMessage`; topics-message.slow.test.ts checks their entries.
+  // The third calls `announceEvent` and `saveOrSendMessage`; topics-message.test.ts checks their entries.
   const unlogged = [...beforeSaving, 'hideSetupChecklist', 'previewOrCreateSeries', 'sendTopicsMessage']
   // It only reads, for the question before `deleteEntries`.
   unlogged.push('countDeletion')

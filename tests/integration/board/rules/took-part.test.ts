@@ -13,7 +13,7 @@ import { accepted, aGuestOfRoom, aMember, aTopic, codeOf, joins, run, watch } fr
 import { actorOf } from '#tests/integration/support/closed-meeting'
 import { anEvent, day, fromNow, hour } from '#tests/support/community/factories'
 
-// Everyone here is of the room, so taking part is all that they lack. onlookers.slow.test.ts has the others.
+// Everyone here is of the room, so taking part is all that they lack. onlookers.test.ts has the others.
 
 const secret = 'Half of my team has to go'
 

@@ -8,7 +8,7 @@ import { aMeeting, cancelMeeting, shortenTimeboxes } from '#tests/support/databa
 import { knowSite } from '#tests/support/sites/known'
 import { publishEvent, signInAs } from '#tests/support/sites/site'
 
-// Accessibility of pages after interactions. every-page.slow.spec.ts checks every page as it first opens.
+// Accessibility of pages after interactions. every-page.spec.ts checks every page as it first opens.
 
 test.describe.configure({ mode: 'parallel' })
 

@@ -11,7 +11,7 @@ import { installClock, setClock } from '#tests/season/clock'
 import { meetingRow } from '#tests/support/community/meeting'
 
 // The folder `texts` has every kind of email as people read it. To write it anew:
-//   UPDATE_SNAPSHOT=all npm run check -- tests/integration/mail/texts.slow.test.ts
+//   UPDATE_SNAPSHOT=all npm run check -- tests/integration/mail/texts.test.ts
 
 const folder = join(import.meta.dirname, 'texts')
 

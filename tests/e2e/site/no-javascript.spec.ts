@@ -2,8 +2,8 @@ import { expect } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
 import { awaitMail, freshAddress, linkTo } from '#tests/support/sites/site'
 
-// every-page.slow.spec.ts compares the text of every public page with and without JavaScript. RSVPs without it are tested in
-// rsvp.spec.ts, a member's one-click RSVP in member-rsvp.slow.spec.ts.
+// every-page.spec.ts compares the text of every public page with and without JavaScript. RSVPs without it are tested in
+// rsvp.spec.ts, a member's one-click RSVP in member-rsvp.spec.ts.
 
 test.use({ javaScriptEnabled: false })
 
