@@ -34,7 +34,9 @@ requireAsciiPath(command, env, root)
 
 const runsAllTests = command in TEST_MINUTES && operandsOf(command, args).length === 0
 if (runsAllTests && !args.some((arg) => arg.startsWith('--shard')))
-  printProgress(`these tests take about ${TEST_MINUTES[command]} minutes on two cores, and up to twice that on a slow machine`)
+  printProgress(
+    `these tests take about ${TEST_MINUTES[command]} minutes on two cores, and up to twice that on a slow machine`,
+  )
 
 const installing = ensureNode()
 // Install PostgreSQL while `npm ci` runs, as npm uses only one core. Errors are reported later, when the database

@@ -12,6 +12,8 @@ await runCommand(async (lifecycle) => {
   await lifecycle.open(ensurePrismaClient)
   await lifecycle.open(ensureBuild)
   const tally = newTally()
-  await lifecycle.open(() => tally.run('WebKit, Firefox and hidden tabs', () => vitest('browsers', { projects: ['browsers'] })))
+  await lifecycle.open(() =>
+    tally.run('WebKit, Firefox and hidden tabs', () => vitest('browsers', { projects: ['browsers'] })),
+  )
   process.exitCode = printSummary(tally) ? 0 : 1
 })

@@ -21,7 +21,9 @@ await runCommand(async (lifecycle) => {
   rmSync('tests/.results/server.log', { force: true })
   const tally = newTally()
   await lifecycle.open(() =>
-    tally.run('deploy and setup on Debian', () => vitest('server', { projects: ['server'], files: process.argv.slice(2) })),
+    tally.run('deploy and setup on Debian', () =>
+      vitest('server', { projects: ['server'], files: process.argv.slice(2) }),
+    ),
   )
   process.exitCode = printSummary(tally) ? 0 : 1
 })

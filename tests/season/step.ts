@@ -28,7 +28,7 @@ const eventNumber = fc.constantFrom(0, 0, 0, 0, 0, 0, 0, 0, 1, 2)
 export const which = fc.nat(5)
 export const pick = <T>(all: T[], at: number): T | undefined => all[at % all.length]
 
-/** The words of all kinds of steps that were made with `userStep`. Each must succeed in the seasons of `npm test`. */
+/** The words of all kinds of steps that were made with `userStep`. Each must succeed in the seasons of `npm run test:slow`. */
 export const userStepKinds = new Set<string>()
 
 /**

@@ -61,7 +61,8 @@ export function warningLineOf(warning: string, { GITHUB_ACTIONS }: Record<string
 /** A failure may come from an earlier file of the same worker. */
 function printOrdersIfFailed({ name, files = [], tests = [] }: NamedCount): void {
   const commands = commandsToRepeat(files, tests)
-  if (commands.length > 0) console.log(`\nThe files that shared a worker with a failure (${name}):\n${commands.join('\n')}`)
+  if (commands.length > 0)
+    console.log(`\nThe files that shared a worker with a failure (${name}):\n${commands.join('\n')}`)
 }
 
 /** Removes the settings of a local site from the environment, because tests bring their own. */

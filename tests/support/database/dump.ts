@@ -4,8 +4,15 @@ import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { meetingRow } from '#tests/support/community/meeting'
 import { insertion, rowsOf } from '#tests/support/database/rows'
 
-/** The URL of the database of the running test site. */
-export async function siteDatabase(): Promise<string> {
+let siteDatabaseUrl: Promise<string> | undefined
+
+/** The URL of the database of the running test site. Finding it starts several programs, so a process does that once. */
+export function siteDatabase(): Promise<string> {
+  siteDatabaseUrl ??= joinSiteDatabase()
+  return siteDatabaseUrl
+}
+
+async function joinSiteDatabase(): Promise<string> {
   const folder = join('.data', 'e2e', process.env.QUORUM_E2E_PORT ?? '')
   const joined = await startEmbeddedPostgres(folder)
   if (!joined.reused) throw new Error('The test site is not running.')

@@ -102,7 +102,13 @@ it('continues after a suite that crashes, and counts it as failed', async () => 
 
 it('prints a failed file, with those that came before it in its worker, as a command', async () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
-  const workers = { 'c.test.ts': '1', 'b.test.ts': '2', 'tests/unit/a.test.ts': '1', 'd.test.ts': '2', 'e.test.ts': '1' }
+  const workers = {
+    'c.test.ts': '1',
+    'b.test.ts': '2',
+    'tests/unit/a.test.ts': '1',
+    'd.test.ts': '2',
+    'e.test.ts': '1',
+  }
   const files = Object.entries(workers).map(([file, worker]) => ({ file, worker, ms: 0 }))
   const tally = newTally()
   await tally.run('unit', async () => ({ ...countVitest(JSON.stringify(vitestReport)), files }))
