@@ -1,8 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { newId } from '#lib/ids'
-import { test } from '#tests/e2e/support/browser'
-import { aMeeting } from '#tests/support/database/dump'
-import { signInAs } from '#tests/support/sites/site'
+import { open, test } from './boards.ts'
 
 /** Replaces each text node with a `<font>` element, as Chrome's translation does. */
 async function translate(page: Page): Promise<void> {
@@ -26,44 +23,34 @@ async function showOriginal(page: Page, selector: string): Promise<void> {
   }, selector)
 }
 
-test('a board stays live and consistent while the browser translates it', async ({ page, browser }) => {
-  await signInAs(page, 'organizer')
-  const { id, slug } = await aMeeting('Translated')
-  const command = async (type: string, more: object = {}) => {
-    const own = newId()
-    const answer = await page.request.post(`/api/boards/${id}/commands`, { data: { id: own, type, ...more } })
-    expect(answer.ok(), type).toBe(true)
-    return own
-  }
-  const topicId = await command('propose', { title: 'Tea', details: '' })
+test('a board stays live and consistent while the browser translates it', async ({ page, aBoard }) => {
+  const board = await aBoard('Translated')
+  const topicId = await board.moderate({ type: 'propose', title: 'Tea' })
   // The header names the phase only once a moderator has begun.
-  for (const phase of ['voting', 'collecting']) await command('set-phase', { phase })
-  const guest = await (await browser.newContext()).newPage()
+  for (const phase of ['voting', 'collecting']) await board.setPhase(phase)
   const crashes: string[] = []
-  guest.on('pageerror', ({ message }) => crashes.push(message))
-  await guest.goto(`/events/${slug}/board`)
-  await expect(guest.locator('.connection.on')).toBeVisible()
-  const phase = guest.locator('h1 + p')
+  page.on('pageerror', ({ message }) => crashes.push(message))
+  await open(page, board.url)
+  const phase = page.locator('h1 + p')
 
-  await translate(guest)
+  await translate(page)
   await expect(phase).toHaveText(/^COLLECTING/)
-  await showOriginal(guest, 'h1 + p')
+  await showOriginal(page, 'h1 + p')
   await expect(phase).toHaveText(/^Collecting/)
-  await translate(guest)
-  await command('set-phase', { phase: 'voting' })
+  await translate(page)
+  await board.setPhase('voting')
   await expect(phase).toHaveText(/^Voting/)
   await expect(phase).not.toContainText('COLLECTING')
   for (const next of ['Discussing', 'Collecting', 'Discussing']) {
-    await translate(guest)
-    await command('set-phase', { phase: next.toLowerCase() })
+    await translate(page)
+    await board.setPhase(next.toLowerCase())
     await expect(phase).toHaveText(new RegExp(`^${next}`))
   }
-  await translate(guest)
-  await command('start-topic', { topicId })
-  await expect(guest.getByText('Discussing now')).toBeVisible()
-  await translate(guest)
-  await command('set-phase', { phase: 'closed' })
-  await expect(guest.getByText('This board is closed.')).toBeVisible()
+  await translate(page)
+  await board.moderate({ type: 'start-topic', topicId })
+  await expect(page.getByText('Discussing now')).toBeVisible()
+  await translate(page)
+  await board.setPhase('closed')
+  await expect(page.getByText('This board is closed.')).toBeVisible()
   expect(crashes).toEqual([])
-  await guest.context().close()
 })

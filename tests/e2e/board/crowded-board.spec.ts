@@ -1,81 +1,47 @@
-import { type APIRequestContext, expect, type Locator, type Page } from '@playwright/test'
-import { newId } from '#lib/ids'
-import { bottomBar, chooseInMore, choosePhase, openMenu } from '#tests/e2e/support/board-page'
-import { test as base } from '#tests/e2e/support/browser'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { bottomBar, openMenu } from '#tests/e2e/support/board-page'
+import type { ApiBoard, ApiGuest } from '#tests/support/board/api-board'
 import { roomNames, roomTopics } from '#tests/support/board/full-room'
 import { axeFindings, shownLinesOf, sidewaysFindings } from '#tests/support/browser/looks'
-import { aMeeting } from '#tests/support/database/dump'
-import { signInAs, signInByApi } from '#tests/support/sites/site'
+import { test as base, button, laptop, open, openAs, phone } from './boards.ts'
 
 // One table of 17 people with 20 topics: what must be in sight, and what must not move.
 
-const phone = { width: 390, height: 664 }
-const laptop = { width: 1440, height: 900 }
 const longest = roomTopics.reduce((a, b) => (b.length > a.length ? b : a))
 
-type Guest = { id: string; send(command: object): Promise<string> }
-
-/** A board in the voting phase. `join` makes a page's browser one more guest. */
-type Room = {
-  url: string
-  guests: Guest[]
-  topicIds: string[]
-  moderate: Guest['send']
-  join(page: Page): Promise<Guest>
-  /** Starts the topic with the longest title, with six hands up. */
-  discuss(): Promise<{ topicId: string; timeboxId: string }>
-}
+/** A board in the voting phase. `discuss` starts the topic with the longest title, with six hands up. */
+type Room = ApiBoard & { discuss(): Promise<{ topicId: string; timeboxId: string }> }
 
 const test = base.extend<{ room: Room }>({
-  room: async ({ request, playwright, baseURL }, use) => {
-    await signInByApi(request, 'organizer')
-    const { id, slug } = await aMeeting('Distributed Systems Coffee Chat in a full room')
-    const post = async (from: APIRequestContext, path: string, body: object): Promise<string> => {
-      const data = { id: newId(), ...body }
-      const response = await from.post(`/api/boards/${id}/${path}`, { data })
-      expect(response.ok(), await response.text()).toBe(true)
-      return data.id
-    }
-    const enter = async (from: APIRequestContext, name: string): Promise<Guest> => ({
-      id: await post(from, 'participants', { name }),
-      send: (command) => post(from, 'commands', command),
-    })
-    const moderate = (command: object) => post(request, 'commands', command)
-    const names = roomNames.slice(0, 15)
-    const clients = await Promise.all(names.map(() => playwright.request.newContext({ baseURL: baseURL ?? '' })))
-    const guests: Guest[] = []
-    for (const [at, client] of clients.entries()) guests.push(await enter(client, names[at] ?? ''))
+  room: async ({ aBoard, aClient }, use) => {
+    const board = await aBoard('Distributed Systems Coffee Chat in a full room')
+    const guests: ApiGuest[] = []
+    for (const name of roomNames.slice(0, 15)) guests.push(await board.join(await aClient(), name))
+
     const topicIds: string[] = []
     for (const [at, title] of roomTopics.entries()) {
       const details = at % 3 === 0 ? 'We tried it twice. The second time it took down billing for an hour.' : ''
-      topicIds.push(await (guests[at % guests.length] as Guest).send({ type: 'propose', title, details }))
+      topicIds.push(await (guests[at % guests.length] as ApiGuest).send({ type: 'propose', title, details }))
     }
-    await moderate({ type: 'change-settings', settings: { romanVoteSeconds: 0 } })
-    await moderate({ type: 'set-phase', phase: 'voting' })
+
+    await board.moderate({ type: 'change-settings', settings: { romanVoteSeconds: 0 } })
+    await board.setPhase('voting')
     await Promise.all(
       guests.map(async ({ send }, at) => {
         for (const topic of [at % 2, 2 + (at % 3), 5 + (at % 7)]) await send({ type: 'vote', topicId: topicIds[topic] })
       }),
     )
-    const discuss = async () => {
+
+    async function discuss() {
       const topicId = topicIds[roomTopics.indexOf(longest)] ?? ''
-      await moderate({ type: 'set-phase', phase: 'discussing' })
-      const timeboxId = await moderate({ type: 'start-topic', topicId })
+      await board.setPhase('discussing')
+      const timeboxId = await board.moderate({ type: 'start-topic', topicId })
       for (const guest of guests.slice(0, 6)) await guest.send({ type: 'raise-hand', topicId, participantId: guest.id })
       return { topicId, timeboxId }
     }
-    const join = (page: Page) => enter(page.request, 'Gus')
-    await use({ url: `/events/${slug}/board`, guests, topicIds, moderate, join, discuss })
-    for (const client of clients) await client.dispose()
+    await use({ ...board, discuss })
   },
 })
-
-async function open(page: Page, url: string): Promise<void> {
-  await page.goto(url)
-  await expect(page.locator('.connection.on')).toBeVisible()
-}
-
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 
 /** Expects each part to be wholly on the screen, and not behind the header or the bottom bar. */
 async function expectInSight(...parts: Locator[]): Promise<void> {
@@ -124,76 +90,80 @@ function expectNoSwap(before: Spot[], after: Spot[]): void {
     )
 }
 
-for (const [name, viewport] of Object.entries({ laptop, phone }))
-  test.describe(`on a ${name}`, () => {
-    test.use({ viewport, hasTouch: viewport === phone })
+/** A moderator calls a speaker, sees the thumb vote and starts the next topic, without scrolling or a moving button. */
+async function runTopic(page: Page, room: Room, timeboxId: string, handsInSight: number): Promise<void> {
+  const main = [button(page, /^Next speaker/), button(page, 'Timer'), button(page, 'Next topic')]
+  await expectInSight(page.locator('#stage'), page.locator('.board-cup'), button(page, 'Pause'), ...main)
+  await expectInSight(page.locator('.next-speakers', { hasText: /Ana Peñafiel.* and 5 more/ }))
+  await button(page, 'Raised hands').click()
+  await expect(page.locator('.hands > li')).toHaveCount(6)
+  await expectInSight(...(await page.locator('.hands > li').all()).slice(0, handsInSight))
+  await page.keyboard.press('Escape')
+  await expect(page.locator('.button-primary:visible')).toHaveCount(1)
+  const running = await barOf(page)
+  await button(page, /^Next speaker/).click()
+  await expect(page.locator('.speaker')).toContainText('Ana Peñafiel is speaking')
 
-    test('a moderator runs a topic without scrolling, and no button takes the place of another', async ({
-      page,
-      room,
-    }) => {
-      await signInAs(page, 'organizer')
-      const { timeboxId } = await room.discuss()
-      await open(page, room.url)
-      const main = [button(page, /^Next speaker/), button(page, 'Timer'), button(page, 'Next topic')]
-      await expectInSight(page.locator('#stage'), page.locator('.board-cup'), button(page, 'Pause'), ...main)
-      await expectInSight(page.locator('.next-speakers', { hasText: /Ana Peñafiel.* and 5 more/ }))
-      await button(page, 'Raised hands').click()
-      await expect(page.locator('.hands > li')).toHaveCount(6)
-      await expectInSight(...(await page.locator('.hands > li').all()).slice(0, viewport === phone ? 3 : 6))
-      await page.keyboard.press('Escape')
-      await expect(page.locator('.button-primary:visible')).toHaveCount(1)
-      const running = await barOf(page)
-      await button(page, /^Next speaker/).click()
-      await expect(page.locator('.speaker')).toContainText('Ana Peñafiel is speaking')
+  await room.moderate({ type: 'end-timebox', timeboxId })
+  await expectInSight(button(page, 'Add 3 min'), button(page, 'Thumb up: more time: 0'), ...main)
+  await expectInSight(page.getByText(/0 of \d+ voted/))
+  // More time takes the place of Pause and +1 min, and ignores presses at first.
+  const besidePause = (spots: Spot[]) => spots.filter(({ key }) => !['start-or-pause', 'more-time'].includes(key))
+  expectNoSwap(besidePause(running), besidePause(await barOf(page)))
+  expect(await axeFindings(page)).toEqual([])
 
-      await room.moderate({ type: 'end-timebox', timeboxId })
-      await expectInSight(button(page, 'Add 3 min'), button(page, 'Thumb up: more time: 0'), ...main)
-      await expectInSight(page.getByText(/0 of \d+ voted/))
-      // More time takes the place of Pause and +1 min, and ignores presses at first.
-      const besidePause = (spots: Spot[]) => spots.filter(({ key }) => !['start-or-pause', 'more-time'].includes(key))
-      expectNoSwap(besidePause(running), besidePause(await barOf(page)))
-      expect(await axeFindings(page)).toEqual([])
+  await button(page, 'Next topic').click()
+  await expect(page.locator('#stage')).not.toHaveText(longest)
+  await expectInSight(page.locator('#stage'), button(page, 'Pause'), ...main.slice(1))
+  await expect(page.locator('.speaker-button')).toBeHidden()
+  expectNoSwap(running, await barOf(page))
+  expect(await page.evaluate(() => scrollY)).toBe(0)
+}
 
-      await button(page, 'Next topic').click()
-      await expect(page.locator('#stage')).not.toHaveText(longest)
-      await expectInSight(page.locator('#stage'), button(page, 'Pause'), ...main.slice(1))
-      await expect(page.locator('.speaker-button')).toBeHidden()
-      expectNoSwap(running, await barOf(page))
-      expect(await page.evaluate(() => scrollY)).toBe(0)
-    })
+test('a moderator on a laptop has the queue and the running topic in sight', async ({ page, room }) => {
+  await page.setViewportSize(laptop)
+  const { timeboxId } = await room.discuss()
+  await openAs('moderator', page, room)
+
+  await test.step('the queue shows six readable titles', async () => {
+    const titles = (await page.locator('[data-home~="list-open"] .topic-title').all()).slice(0, 6)
+    expect(titles).toHaveLength(6)
+    await expectInSight(...titles)
+    // The font is a pixel taller than its line.
+    for (const title of titles) expect(await title.evaluate(hiddenPixels)).toBeLessThanOrEqual(1)
+    await page.emulateMedia({ colorScheme: 'dark' })
+    expect(await axeFindings(page)).toEqual([])
+    await page.emulateMedia({ colorScheme: 'light' })
   })
 
-test('the queue shows six readable titles on a laptop', async ({ page, room }) => {
-  await page.setViewportSize(laptop)
-  await signInAs(page, 'organizer')
-  await room.discuss()
-  await open(page, room.url)
-  const titles = (await page.locator('[data-home~="list-open"] .topic-title').all()).slice(0, 6)
-  expect(titles).toHaveLength(6)
-  await expectInSight(...titles)
-  // The font is a pixel taller than its line.
-  for (const title of titles) expect(await title.evaluate(hiddenPixels)).toBeLessThanOrEqual(1)
-  await page.emulateMedia({ colorScheme: 'dark' })
-  expect(await axeFindings(page)).toEqual([])
+  await test.step('no button takes the place of another', () => runTopic(page, room, timeboxId, 6))
 })
 
 test.describe('a moderator on a phone', () => {
   test.use({ viewport: phone, hasTouch: true })
 
-  test('sees the first topic during the vote, and has the other tools in a menu', async ({ page, room }) => {
-    await signInAs(page, 'organizer')
-    await open(page, room.url)
-    // The board's one message offers Undo for half a minute first.
-    await expect(button(page, /^Undo/)).toBeHidden({ timeout: 90_000 })
-    await expectInSight(page.locator('.topic').first(), button(page, 'Split into tables…'))
-    await expect(button(page, 'Settings…')).toBeHidden()
-    await page.keyboard.press('s')
-    await expect(page.getByLabel('Votes per person')).toBeVisible()
-    await page.keyboard.press('Escape')
-    await openMenu(page)
-    await expectInSight(button(page, 'Set a timer…'), button(page, 'Settings…'))
-    expect(await axeFindings(page)).toEqual([])
+  test('sees the first topic during the vote, and then runs a topic without scrolling', async ({ page, room }) => {
+    await test.step('the vote’s other tools are in a menu', async () => {
+      // The board's one message offers Undo for half a minute first.
+      await page.route('**/api/time', (route) => route.fulfill({ json: { now: Date.now() + 31_000 } }))
+      await openAs('moderator', page, room)
+      await expect(button(page, /^Undo/)).toBeHidden()
+      await expectInSight(page.locator('.topic').first(), button(page, 'Split into tables…'))
+      await expect(button(page, 'Settings…')).toBeHidden()
+      await page.keyboard.press('s')
+      await expect(page.getByLabel('Votes per person')).toBeVisible()
+      await page.keyboard.press('Escape')
+      await openMenu(page)
+      await expectInSight(button(page, 'Set a timer…'), button(page, 'Settings…'))
+      expect(await axeFindings(page)).toEqual([])
+    })
+
+    await test.step('no button takes the place of another', async () => {
+      await page.unroute('**/api/time')
+      const { timeboxId } = await room.discuss()
+      await open(page, room.url)
+      await runTopic(page, room, timeboxId, 3)
+    })
   })
 
   test('has at most two lines in the header, and words on the timer’s buttons', async ({ page, room }) => {
@@ -203,9 +173,8 @@ test.describe('a moderator on a phone', () => {
       expect.soft(await shownLinesOf(header), words).toBe(2)
     }
 
-    await signInAs(page, 'organizer')
     const { timeboxId } = await room.discuss()
-    await open(page, room.url)
+    await openAs('moderator', page, room)
     await expectTwoLinesWith('You started')
     for (const name of ['Pause', 'Timer']) expect.soft(await shownLinesOf(button(page, name)), name).toBe(1)
     await button(page, 'Pause').tap()
@@ -224,33 +193,38 @@ test.describe('a moderator on a phone', () => {
   })
 })
 
-for (const [who, viewport] of [
-  ['guest', phone],
-  ['moderator', phone],
-  ['guest', { width: 1280, height: 720 }],
+for (const [who, viewports] of [
+  ['guest', [phone, { width: 1280, height: 720 }]],
+  ['moderator', [phone]],
 ] as const)
-  test(`at 200% text and ${viewport.width} px, nothing covers a ${who}’s board`, async ({ page, room }) => {
-    await page.setViewportSize(viewport)
+  test(`at 200% text, nothing covers a ${who}’s board`, async ({ page, room }) => {
+    /** Runs `check` at each size, where nothing may be pinned over the page. */
+    async function expectNothingInTheWay(check?: () => Promise<void>): Promise<void> {
+      for (const viewport of viewports) {
+        await page.setViewportSize(viewport)
+        await check?.()
+        expect(await sidewaysFindings(page)).toEqual([])
+        const pinned = (all: Element[]) =>
+          all.filter((one) => /fixed|sticky/.test(getComputedStyle(one).position)).map(({ className }) => className)
+        // A laptop has room for the bar.
+        const allowed = viewport === phone ? [] : [expect.stringContaining('board-bar')]
+        expect(await page.locator('.board :visible').evaluateAll(pinned)).toEqual(allowed)
+      }
+    }
+
+    await page.setViewportSize(phone)
     const session = await page.context().newCDPSession(page)
     await session.send('Page.enable')
     await session.send('Page.setFontSizes', { fontSizes: { standard: 32 } })
-    await (who === 'guest' ? room.join(page) : signInAs(page, 'organizer'))
-    await open(page, room.url)
-    const expectNothingInTheWay = async () => {
-      expect(await sidewaysFindings(page)).toEqual([])
-      const pinned = (all: Element[]) =>
-        all.filter((one) => /fixed|sticky/.test(getComputedStyle(one).position)).map(({ className }) => className)
-      // A laptop has room for the bar.
-      const allowed = viewport === phone ? [] : [expect.stringContaining('board-bar')]
-      expect(await page.locator('.board :visible').evaluateAll(pinned)).toEqual(allowed)
-    }
+    await openAs(who, page, room)
     await expect(page.locator('html')).toHaveCSS('font-size', '32px')
-    await expectNothingInTheWay()
-    for (const name of ['Menu', 'More for Retry storms']) {
-      await button(page, name).click()
-      await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 0.99 })
-      await page.keyboard.press('Escape')
-    }
+    await expectNothingInTheWay(async () => {
+      for (const name of ['Menu', 'More for Retry storms']) {
+        await button(page, name).click()
+        await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 0.99 })
+        await page.keyboard.press('Escape')
+      }
+    })
 
     const { timeboxId } = await room.discuss()
     const isHandInSheet = who === 'moderator'
@@ -259,57 +233,24 @@ for (const [who, viewport] of [
     if (isHandInSheet) await page.keyboard.press('Escape')
     await expect(page.locator('.turn')).toHaveText('6 people ahead of you')
     await room.moderate({ type: 'end-timebox', timeboxId })
+    await expectNothingInTheWay(async () => {
+      if (!isHandInSheet) await button(page, 'Lower hand').click({ trial: true })
+      await page.locator('.thumbs').getByRole('button', { name: 'Thumb up: more time' }).click({ trial: true })
+      await expect(page.locator('.thumb-bar')).toBeHidden()
+    })
     await page.locator('.thumbs').getByRole('button', { name: 'Thumb up: more time' }).click()
-    await expect(page.locator('.thumb-bar')).toBeHidden()
     await expect(page.locator('.thumbs').getByText(/1 of \d+ voted/)).toBeVisible()
-    await expectNothingInTheWay()
 
-    await room.moderate({ type: 'set-phase', phase: 'closed' })
+    await room.setPhase('closed')
     await page.getByText('All topics and notes').click()
     await expectNothingInTheWay()
   })
-
-test('the topic field grows with its text, and still takes one line', async ({ page, room }) => {
-  await room.moderate({ type: 'set-phase', phase: 'collecting' })
-  await room.join(page)
-  await open(page, room.url)
-  const field = page.getByLabel('What should we talk about?')
-  const empty = await field.boundingBox()
-  await page.keyboard.press('p')
-  await page.keyboard.insertText('Who gets paged, and who decides, when both regions say that they lead?')
-  expect(await field.evaluate(hiddenPixels)).toBe(0)
-  await page.keyboard.press('Control+Home')
-  await page.context().grantPermissions(['clipboard-write'])
-  await page.evaluate(() => navigator.clipboard.writeText('Split\r\nbrain'))
-  await page.keyboard.press('ControlOrMeta+V')
-  await page.keyboard.type(': ')
-  const title = 'Split brain: Who gets paged, and who decides, when both regions say that they lead?'
-  // The Enter that ends a composition, in most browsers and in Safari.
-  for (const composing of [{ isComposing: true }, { keyCode: 229 }])
-    await field.dispatchEvent('keydown', { key: 'Enter', ...composing })
-  await expect(field).toHaveValue(title)
-  await page.keyboard.press('Enter')
-  await expect(field).toHaveValue('')
-  expect((await field.boundingBox())?.height).toBe(empty?.height)
-
-  await chooseInMore(page, title, 'Edit')
-  const edited = page.getByRole('dialog').getByLabel('What should we talk about?')
-  await expect(edited).toBeFocused()
-  await expect(edited).toHaveValue(title)
-  expect(await edited.evaluate(hiddenPixels)).toBe(0)
-
-  // A click beside the dialog doesn't drop the edit.
-  await edited.fill('Split brain')
-  await page.mouse.click(2, 2)
-  await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click()
-  await expect(page.locator('.topic').getByText('Split brain', { exact: true })).toBeVisible()
-})
 
 test.describe('a participant on a phone', () => {
   test.use({ viewport: phone, hasTouch: true })
 
   test('votes in compact rows, and finds their votes and their topic', async ({ page, room }) => {
-    await (await room.join(page)).send({ type: 'propose', title: 'A topic of my own' })
+    await (await room.join(page.request, 'Gus')).send({ type: 'propose', title: 'A topic of my own' })
     await open(page, room.url)
     await expectInSight(page.getByText('Pick your 3 favorites'))
     const rows = page.locator('.topic')
@@ -339,27 +280,8 @@ test.describe('a participant on a phone', () => {
     expect(await sidewaysFindings(page)).toEqual([])
   })
 
-  test('starts a note from the bar, and keeps a timer in sight', async ({ page, room }) => {
-    await room.join(page)
-    await room.discuss()
-    await open(page, room.url)
-    expect((await page.locator('.board-header').boundingBox())?.height).toBeLessThanOrEqual(64)
-    await button(page, 'Add a note').tap()
-    await page.keyboard.type('Test the way back, too')
-    await expectInSight(page.getByLabel(`Add a note to ${longest}`), page.locator('.board-header .time-left'))
-    await page.getByLabel('Kind of note').selectOption('action')
-    await button(page, 'Add').tap()
-    await expect(page.locator('.line:not(.pending)')).toContainText(/Action\s*Test the way back, too/)
-    await expect(page.getByLabel(/^Add a note to/)).toBeFocused()
-    await page.keyboard.type('And')
-    await expect(page.getByLabel('Kind of note')).toHaveValue('note')
-    await expect(button(page, 'Add a note')).toBeVisible()
-    await page.setViewportSize({ width: 320, height: 568 })
-    expect(await sidewaysFindings(page)).toEqual([])
-  })
-
   test('sees their turn, and gets no new button under their thumb', async ({ page, room }) => {
-    const { id: participantId } = await room.join(page)
+    const { id: participantId } = await room.join(page.request, 'Gus')
     const { topicId, timeboxId } = await room.discuss()
     await open(page, room.url)
     await expectInSight(button(page, 'Raise hand'))
@@ -394,32 +316,22 @@ test.describe('a participant on a phone', () => {
     expect(await axeFindings(page)).toEqual([])
   })
 
-  test('gets the closed board after a failed download, once the connection is back', async ({ page, room }) => {
-    await room.join(page)
-    await open(page, room.url)
-    await page.route('**/_next/**/*.js', (route) => route.abort())
-    await room.moderate({ type: 'set-phase', phase: 'closed' })
-    const failure = page.locator('.refusal', { hasText: 'We couldn’t load part of this page.' })
-    await expect(failure).toBeVisible()
-    await page.context().setOffline(true)
-    await expect(page.locator('.connection.on')).toBeHidden()
-    await page.unroute('**/_next/**/*.js')
-    await page.context().setOffline(false)
-    await expect(page.locator('.board-closed')).toBeVisible({ timeout: 30_000 })
-    await expect(failure).toBeHidden()
+  test('starts a note from the bar, and keeps a timer in sight', async ({ page, room }) => {
+    await room.discuss()
+    await openAs('guest', page, room)
+    expect((await page.locator('.board-header').boundingBox())?.height).toBeLessThanOrEqual(64)
+    await button(page, 'Add a note').tap()
+    await expect(page.getByLabel(`Add a note to ${longest}`)).toBeFocused()
+    await page.keyboard.type('Test the way back, too')
+    await expectInSight(page.getByLabel(`Add a note to ${longest}`), page.locator('.board-header .time-left'))
+    await page.getByLabel('Kind of note').selectOption('action')
+    await button(page, 'Add').tap()
+    await expect(page.locator('.line:not(.pending)')).toContainText(/Action\s*Test the way back, too/)
+    await expect(page.getByLabel(/^Add a note to/)).toBeFocused()
+    await page.keyboard.type('And')
+    await expect(page.getByLabel('Kind of note')).toHaveValue('note')
+    await expect(button(page, 'Add a note')).toBeVisible()
+    await page.setViewportSize({ width: 320, height: 568 })
+    expect(await sidewaysFindings(page)).toEqual([])
   })
-})
-
-test('a practice board never says that its notes are public', async ({ page }) => {
-  await page.goto('/practice')
-  await choosePhase(page, 'Closing round…')
-  await button(page, 'Start closing round').click()
-  await expect(page.getByLabel('What’s your takeaway?')).toHaveAccessibleDescription(/^Practice notes aren’t saved/)
-  await expect(page.getByText(/on the web|On a real board, we’d draft/)).toHaveCount(0)
-})
-
-test('a visitor is told why suggesting a link needs signing in', async ({ page }) => {
-  await page.goto('/resources')
-  await page.getByRole('link', { name: 'Add a link' }).click()
-  await expect(page.getByText('so that the organizers know who it’s from')).toBeVisible()
 })

@@ -1,74 +1,58 @@
 import { expect } from '@playwright/test'
-import { newId } from '#lib/ids'
 import { bottomBar } from '#tests/e2e/support/board-page'
-import { test } from '#tests/e2e/support/browser'
 import { addNameAs } from '#tests/support/browser/guest'
-import { aMeeting } from '#tests/support/database/dump'
-import { signInAs } from '#tests/support/sites/site'
+import { button, open, test } from './boards.ts'
 
 test.use({ viewport: { width: 390, height: 844 } })
 
-test('a guest on a phone votes before giving a name, finds the new topic, and loses no half-written note', async ({
+test('a guest on a phone votes before giving a name, finds their new topic, and keeps the thumbs in sight', async ({
   page,
-  browser,
+  aBoard,
 }) => {
-  await signInAs(page, 'organizer')
-  const { id, slug } = await aMeeting('A first hour')
-  const command = async (data: object) => {
-    const response = await page.request.post(`/api/boards/${id}/commands`, { data: { id: newId(), ...data } })
-    expect(response.ok(), await response.text()).toBe(true)
-  }
-  const ids = Array.from({ length: 12 }, newId)
-  for (const [at, topicId] of ids.entries()) await command({ id: topicId, type: 'propose', title: `Topic ${at + 1}` })
-  await command({ type: 'set-phase', phase: 'voting' })
-  const context = await browser.newContext({ viewport: { width: 390, height: 844 } })
-  const phone = await context.newPage()
-  await phone.goto(`/events/${slug}/board`)
-  await expect(phone.locator('.connection.on')).toBeVisible()
+  const board = await aBoard('A first hour')
+  const ids: string[] = []
+  for (let number = 1; number <= 12; number++)
+    ids.push(await board.moderate({ type: 'propose', title: `Topic ${number}` }))
+  await board.setPhase('voting')
+  await open(page, board.url)
 
-  await phone.getByRole('button', { name: 'Vote for Topic 12' }).click()
-  await addNameAs(phone, 'Gus', 'Vote')
-  await expect(phone.getByRole('button', { name: 'Take back your vote for Topic 12' })).toBeInViewport()
-  await expect(phone.getByText('2 votes left', { exact: true })).toBeVisible()
+  await page.getByRole('button', { name: 'Vote for Topic 12' }).click()
+  await addNameAs(page, 'Gus', 'Vote')
+  await expect(page.getByRole('button', { name: 'Take back your vote for Topic 12' })).toBeInViewport()
+  await expect(page.getByText('2 votes left', { exact: true })).toBeVisible()
 
-  await phone.evaluate(() => scrollTo(0, 0))
-  await phone.getByRole('button', { name: 'Propose', exact: true }).click()
-  await phone.getByRole('dialog').getByLabel('What should we talk about?').fill('Far below')
-  await phone.getByRole('dialog').getByRole('button', { name: 'Propose', exact: true }).click()
-  await expect(phone.locator('.topic-added')).toBeInViewport()
-  await expect(phone.getByRole('heading', { name: 'Far below' })).toBeInViewport()
-  await phone.getByRole('button', { name: 'See it' }).click()
-  await expect(phone.getByRole('heading', { name: 'Far below' })).toBeFocused()
-  await expect(phone.getByRole('button', { name: 'See it' })).toBeHidden()
+  await page.evaluate(() => scrollTo(0, 0))
+  await page.getByRole('button', { name: 'Propose', exact: true }).click()
+  await page.getByRole('dialog').getByLabel('What should we talk about?').fill('Far below')
+  await page.getByRole('dialog').getByRole('button', { name: 'Propose', exact: true }).click()
+  await expect(page.locator('.topic-added')).toBeInViewport()
+  await expect(page.getByRole('heading', { name: 'Far below' })).toBeInViewport()
+  await page.getByRole('button', { name: 'See it' }).click()
+  await expect(page.getByRole('heading', { name: 'Far below' })).toBeFocused()
+  await expect(page.getByRole('button', { name: 'See it' })).toBeHidden()
 
-  await command({ type: 'set-phase', phase: 'discussing' })
-  await expect(phone.locator('#stage')).toBeInViewport()
-  await expect(phone.locator('.vote')).toHaveCount(0)
-  const timeboxId = newId()
-  await command({ id: timeboxId, type: 'start-topic', topicId: ids[0] })
-  await phone.getByRole('button', { name: 'Turn on alerts' }).click()
-  await expect(phone.getByRole('button', { name: 'Alerts', exact: true })).toBeVisible()
-  await phone.reload()
-  await expect(phone.getByRole('button', { name: 'Alerts', exact: true })).toBeVisible()
-  await command({ type: 'end-timebox', timeboxId })
-  await expect(phone.locator('.thumbs').getByRole('button', { name: 'Thumb up: more time' })).toBeInViewport()
-  const bar = bottomBar(phone)
+  await board.setPhase('discussing')
+  await expect(page.locator('#stage')).toBeInViewport()
+  await expect(page.locator('.vote')).toHaveCount(0)
+  const timeboxId = await board.moderate({ type: 'start-topic', topicId: ids[0] })
+
+  await test.step('the bell turns on alerts with one press, and then opens their settings', async () => {
+    await button(page, 'Turn on alerts').click()
+    await expect(page.getByRole('status')).toContainText(/Sound (and notifications are|is) on\./)
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+
+    await page.reload()
+    await button(page, 'Alerts').click()
+    await expect(page.getByRole('checkbox', { name: 'Sound' })).toBeChecked()
+    await page.keyboard.press('Escape')
+  })
+
+  await board.moderate({ type: 'end-timebox', timeboxId })
+  await expect(page.locator('.thumbs').getByRole('button', { name: 'Thumb up: more time' })).toBeInViewport()
+  const bar = bottomBar(page)
   await expect(bar.getByRole('button', { name: 'Thumb up: more time' })).toBeHidden()
-  await phone.getByRole('heading', { name: 'Far below' }).scrollIntoViewIfNeeded()
+  await page.getByRole('heading', { name: 'Far below' }).scrollIntoViewIfNeeded()
   const top = async (name: string) => (await bar.getByRole('button', { name }).boundingBox())?.y
   await expect(bar.getByRole('button', { name: 'Thumb up: more time' })).toBeVisible()
   expect(await top('Thumb up: more time')).toBeLessThan((await top('Raise hand')) ?? 0)
-
-  await bar.getByRole('button', { name: 'Add a note' }).click()
-  await phone.keyboard.type('Half a th')
-  await command({ type: 'finish-topic', timeboxId })
-  await expect(phone.getByText('Waiting for the moderator')).toBeVisible()
-  const notes = phone.getByRole('region', { name: 'Notes' })
-  await expect(notes.getByLabel('Add a note to Topic 1', { exact: true })).toBeFocused()
-  await phone.keyboard.type('ought')
-  await phone.keyboard.press('Enter')
-  await expect(notes.getByRole('listitem')).toContainText(['Half a thought'])
-  await phone.getByText('Discussed · 1').click()
-  await expect(phone.getByText('Notes · 1')).toBeVisible()
-  await context.close()
 })

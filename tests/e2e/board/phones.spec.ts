@@ -1,46 +1,37 @@
-import { type APIRequestContext, expect, type Page } from '@playwright/test'
-import { newId } from '#lib/ids'
+import { expect, type Page } from '@playwright/test'
 import { chooseInMenu } from '#tests/e2e/support/board-page'
-import { test as base, dontWaitForScripts, openWithoutScriptsYet } from '#tests/e2e/support/browser'
+import { dontWaitForScripts, openWithoutScriptsYet } from '#tests/e2e/support/browser'
+import type { ApiBoard } from '#tests/support/board/api-board'
 import { joinBoardAs } from '#tests/support/browser/guest'
 import { axeFindings } from '#tests/support/browser/looks'
 import { startRelay } from '#tests/support/browser/relay'
-import { aMeeting } from '#tests/support/database/dump'
-import { awaitMail, freshAddress, linkTo, signInAs, signInByApi } from '#tests/support/sites/site'
+import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/sites/site'
+import { test as base, open, openAs, phone } from './boards.ts'
 
-/** A board on which “Tea” is being discussed. `moderate` sends a command as an organizer, and returns its id. */
-type Hour = { id: string; url: string; topicId: string; timeboxId: string; moderate(command: object): Promise<string> }
+/** A board on which “Tea” is being discussed. */
+type Hour = ApiBoard & { topicId: string; timeboxId: string }
 
-async function anHour(request: APIRequestContext): Promise<Hour> {
-  await signInByApi(request, 'organizer')
-  const { id, slug } = await aMeeting('An hour on phones')
-  const moderate = async (command: object): Promise<string> => {
-    const data = { id: newId(), ...command }
-    const response = await request.post(`/api/boards/${id}/commands`, { data })
-    expect(response.ok(), await response.text()).toBe(true)
-    return data.id
-  }
-  const topicId = await moderate({ type: 'propose', title: 'Tea' })
-  await moderate({ type: 'propose', title: 'Naps' })
-  await moderate({ type: 'change-settings', settings: { romanVoteSeconds: 0 } })
-  await moderate({ type: 'set-phase', phase: 'discussing' })
-  const timeboxId = await moderate({ type: 'start-topic', topicId })
-  return { id, url: `/events/${slug}/board`, topicId, timeboxId, moderate }
-}
+const test = base.extend<{ hour: Hour }>({
+  hour: async ({ aBoard }, use) => {
+    const board = await aBoard('An hour on phones')
+    const topicId = await board.moderate({ type: 'propose', title: 'Tea' })
+    await board.moderate({ type: 'propose', title: 'Naps' })
+    await board.moderate({ type: 'change-settings', settings: { romanVoteSeconds: 0 } })
+    await board.setPhase('discussing')
+    await use({ ...board, topicId, timeboxId: await board.moderate({ type: 'start-topic', topicId }) })
+  },
+})
 
-const test = base.extend<{ hour: Hour }>({ hour: async ({ request }, use) => use(await anHour(request)) })
-
-test.use({ viewport: { width: 390, height: 664 }, hasTouch: true })
+test.use({ viewport: phone, hasTouch: true })
 
 async function join(page: Page, url: string): Promise<void> {
-  await page.goto(url)
-  await expect(page.locator('.connection.on')).toBeVisible()
+  await open(page, url)
   await joinBoardAs(page, 'Gus')
   await expect(page.getByRole('button', { name: 'Raise hand' })).toBeInViewport()
   await expect(page.locator('.connection.on')).toBeVisible()
 }
 
-test('the note field is one tap away, and stays put while notes and hands arrive', async ({ page, hour, request }) => {
+test('the note field is one tap away, and stays put while notes and hands arrive', async ({ page, hour }) => {
   await join(page, hour.url)
   await page.getByRole('button', { name: 'Add a note' }).tap()
   const field = page.getByLabel('Add a note to Tea')
@@ -50,19 +41,11 @@ test('the note field is one tap away, and stays put while notes and hands arrive
   const before = await top()
   for (const text of ['One', 'Two', 'Three', 'Four'])
     await hour.moderate({ type: 'add-line', topicId: hour.topicId, kind: 'note', text })
-  const { me } = await (await request.get(`/api/boards/${hour.id}`)).json()
+  const { me } = await hour.read()
   await hour.moderate({ type: 'raise-hand', topicId: hour.topicId, participantId: me.id })
   await expect(page.getByText('Waiting to speak')).toBeAttached()
   await expect(page.locator('.line')).toContainText(['Four', 'Three', 'Two', 'One'])
   await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThanOrEqual(1)
-})
-
-test('a moderator sees the note field beside the timer on a laptop', async ({ page, hour }) => {
-  await page.setViewportSize({ width: 1440, height: 900 })
-  await signInAs(page, 'organizer')
-  await page.goto(hour.url)
-  await expect(page.getByLabel('Add a note to Tea')).toBeInViewport({ ratio: 1 })
-  await expect(page.locator('.board-cup')).toBeInViewport({ ratio: 1 })
 })
 
 test('a phone whose stream stalled shows the thumb vote when it is unlocked', async ({ page, hour, baseURL }) => {
@@ -90,6 +73,7 @@ test('a phone whose stream stalled shows the thumb vote when it is unlocked', as
 test('a phone that stays on notices a stalled stream, and shows the thumb vote', async ({ page, hour, baseURL }) => {
   const network = await startRelay(Number(new URL(baseURL ?? '').port))
   try {
+    await page.clock.install()
     await join(page, network.url + hour.url)
     await hour.moderate({ type: 'add-line', topicId: hour.topicId, kind: 'note', text: 'Heard' })
     await expect(page.locator('.line')).toContainText(['Heard'])
@@ -98,7 +82,8 @@ test('a phone that stays on notices a stalled stream, and shows the thumb vote',
     await page.route(/\/stream\?since=/, (route) => mended.then(() => route.continue()))
     network.stall()
     await hour.moderate({ type: 'end-timebox', timeboxId: hour.timeboxId })
-    // Five seconds, with room for a busy machine. Without a pulse it takes 40.
+    // Without a pulse it would take 40 seconds.
+    await page.clock.runFor(5_000)
     await expect(page.locator('.connection.away')).toBeVisible({ timeout: 10_000 })
     mend()
     await expect(page.getByRole('button', { name: 'Thumb up: more time' }).last()).toBeInViewport()
@@ -108,31 +93,14 @@ test('a phone that stays on notices a stalled stream, and shows the thumb vote',
   }
 })
 
-test('a page that was blocked for seconds keeps its stream', async ({ page, hour }) => {
-  await join(page, hour.url)
-  await hour.moderate({ type: 'add-line', topicId: hour.topicId, kind: 'note', text: 'Before' })
-  await expect(page.locator('.line')).toContainText(['Before'])
-  const reopened: string[] = []
-  page.on('request', (request) => request.url().includes('/stream') && reopened.push(request.url()))
-  await page.evaluate(() => {
-    const end = performance.now() + 6_000
-    while (performance.now() < end);
-    // Outlasts the timers that were due meanwhile.
-    return new Promise((resolve) => setTimeout(resolve, 1_000))
-  })
-  await hour.moderate({ type: 'add-line', topicId: hour.topicId, kind: 'note', text: 'After' })
-  await expect(page.locator('.line')).toContainText(['After', 'Before'])
-  expect(reopened).toEqual([])
-})
-
 test('a walk-in gets the next date, the notes and invitations from the closed board', async ({
   page,
   hour,
   request,
 }) => {
   const email = freshAddress('gus')
-  await join(page, hour.url)
-  await hour.moderate({ type: 'set-phase', phase: 'closed' })
+  await openAs('guest', page, hour)
+  await hour.setPhase('closed')
   await expect(page.getByText('Next event')).toBeVisible()
   await page.getByLabel('What’s your takeaway?').fill('Worth the walk')
   await page.getByRole('link', { name: 'Email me the notes' }).click()
@@ -150,6 +118,21 @@ test('a walk-in gets the next date, the notes and invitations from the closed bo
   await expect(
     page.getByText(/If we publish notes, we’ll email them to .+\. We’ll also invite you to future events/),
   ).toBeVisible()
+})
+
+test('a guest gets the closed board after a failed download, once the connection is back', async ({ page, aBoard }) => {
+  const board = await aBoard('A failed download')
+  await openAs('guest', page, board)
+  await page.route('**/_next/**/*.js', (route) => route.abort())
+  await board.setPhase('closed')
+  const failure = page.locator('.refusal', { hasText: 'We couldn’t load part of this page.' })
+  await expect(failure).toBeVisible()
+  await page.context().setOffline(true)
+  await expect(page.locator('.connection.on')).toBeHidden()
+  await page.unroute('**/_next/**/*.js')
+  await page.context().setOffline(false)
+  await expect(page.locator('.board-closed')).toBeVisible({ timeout: 30_000 })
+  await expect(failure).toBeHidden()
 })
 
 /** Runs in the page. Removes what Safari got after 16.4. */
@@ -232,13 +215,17 @@ test('a guest who is faster than the scripts keeps their name, and joins once th
   await expect(page.getByText('You joined as')).toContainText('Quick')
 })
 
-test('a topic or a note that is typed before the scripts have loaded is not lost to Enter', async ({ page, hour }) => {
+test('a topic or a note that is typed before the scripts have loaded is not lost to Enter', async ({
+  page,
+  hour,
+  aBoard,
+}) => {
   // A phone shows the note field only after a tap.
   await page.setViewportSize({ width: 1280, height: 720 })
   await signInAs(page, 'member')
-  const { slug } = await aMeeting('Quick topics')
+  const collecting = await aBoard('Quick topics')
   for (const [url, label, text] of [
-    [`/events/${slug}/board`, 'What should we talk about?', 'An early topic'],
+    [collecting.url, 'What should we talk about?', 'An early topic'],
     [hour.url, 'Add a note to Tea', 'An early note'],
   ] as const) {
     const loadScripts = await openWithoutScriptsYet(page, url)

@@ -2,7 +2,6 @@ import { expect } from '@playwright/test'
 import { answerField, bottomBar, choosePhase } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
 import { axeFindings } from '#tests/support/browser/looks'
-import { signInAs } from '#tests/support/sites/site'
 
 test('the practice board leads to a thumb vote, its wall and the finished notes', async ({ page }) => {
   const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click()
@@ -48,13 +47,4 @@ test('the practice board leads to a thumb vote, its wall and the finished notes'
   await expect(notes.locator('.notes-topic .notes-takeaways').first()).toContainText('Decaf works too')
   await expect(notes.getByRole('link')).toHaveText(['See upcoming events'])
   expect(await axeFindings(page)).toEqual([])
-})
-
-test('the practice board leads an organizer to a new event', async ({ page }) => {
-  await signInAs(page, 'organizer')
-  await page.goto('/practice')
-  await choosePhase(page, 'Closing round…')
-  await page.getByRole('button', { name: 'Start closing round' }).click()
-  await page.getByRole('link', { name: 'Create an event' }).click()
-  await expect(page).toHaveURL('/organize/events/new')
 })

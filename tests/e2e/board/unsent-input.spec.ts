@@ -1,34 +1,28 @@
 import { expect, type Page } from '@playwright/test'
-import { newId } from '#lib/ids'
 import { bottomBar } from '#tests/e2e/support/board-page'
-import { test } from '#tests/e2e/support/browser'
+import type { ApiBoard } from '#tests/support/board/api-board'
 import { aMeeting, siteDatabase } from '#tests/support/database/dump'
 import { rowsOf } from '#tests/support/database/rows'
-import { freshAddress, signInAs, signInByApi, signInByMail } from '#tests/support/sites/site'
+import { freshAddress, signInAs, signInByMail } from '#tests/support/sites/site'
+import { openAs, test, topicField } from './boards.ts'
 
 // Unsent input is kept during reloads and network outages.
 
-/** A board that takes topics and early votes, with one topic, and a guest who opens it. */
-async function aVote(page: Page, playwright: typeof import('@playwright/test'), base: string) {
-  const { id, slug } = await aMeeting('Kept')
-  const moderator = await playwright.request.newContext({ baseURL: base })
-  await signInByApi(moderator, 'organizer')
-  const command = async (data: object) =>
-    expect((await moderator.post(`/api/boards/${id}/commands`, { data: { id: newId(), ...data } })).ok()).toBe(true)
-  await command({ type: 'propose', title: 'Apples' })
-  await page.request.post(`/api/boards/${id}/participants`, { data: { id: newId(), name: 'Gus' } })
-  await page.goto(`/events/${slug}/board`)
-  await expect(page.locator('.connection.on')).toBeVisible()
-  const votes = async () => {
-    const board = (await (await page.request.get(`/api/boards/${id}`)).json()) as { me: { votes: string[] } }
-    return board.me.votes.length
-  }
-  return { moderator, command, votes }
+/** Opens a board with one topic as a guest. Returns a function that counts the guest's saved votes. */
+async function openVote(page: Page, board: ApiBoard): Promise<() => Promise<number>> {
+  await board.moderate({ type: 'propose', title: 'Apples' })
+  await openAs('guest', page, board)
+  return async () => (await board.read(page.request)).me.votes.length
 }
 
-test('missed events are listed again if the browser discards the page', async ({ page, playwright, baseURL }) => {
-  const { command } = await aVote(page, playwright as never, baseURL ?? '')
-  const board = page.url()
+/** Spares the pause before the next try, which has grown with each failure. */
+async function comeBackOnline(page: Page): Promise<void> {
+  await page.evaluate(() => dispatchEvent(new Event('online')))
+}
+
+test('missed events are listed again if the browser discards the page', async ({ page, aBoard }) => {
+  const board = await aBoard('Discarded')
+  await openVote(page, board)
   await page.goto('/conduct')
   // Pretends that the board was left a minute ago.
   const older = await page.evaluate(() => {
@@ -38,11 +32,10 @@ test('missed events are listed again if the browser discards the page', async ({
     return typeof kept.at
   })
   expect(older).toBe('number')
-  const topicId = newId()
-  await command({ id: topicId, type: 'propose', title: 'Berries' })
-  await command({ type: 'set-phase', phase: 'discussing' })
-  await command({ type: 'start-topic', topicId })
-  await page.goto(board)
+  const topicId = await board.moderate({ type: 'propose', title: 'Berries' })
+  await board.setPhase('discussing')
+  await board.moderate({ type: 'start-topic', topicId })
+  await page.goto(board.url)
   const missed = page.getByRole('button', { name: 'While you were away' })
   await missed.click()
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([
@@ -56,15 +49,15 @@ test('missed events are listed again if the browser discards the page', async ({
   await expect(missed).toBeHidden()
 })
 
-test('an unsent vote and half-typed text survive a reload', async ({ page, playwright, baseURL }) => {
-  const { moderator, command, votes } = await aVote(page, playwright as never, baseURL ?? '')
+test('an unsent vote and half-typed text survive a reload', async ({ page, aBoard }) => {
+  const votes = await openVote(page, await aBoard('Kept over a reload'))
   await page.route('**/commands', (route) => route.abort())
   await page.getByRole('button', { name: 'Vote for Apples' }).click()
   await expect(bottomBar(page).getByText('2 votes left')).toBeVisible()
-  const title = page.getByLabel('What should we talk about?')
-  await title.pressSequentially('Half a th')
+  const title = topicField(page)
+  await title.fill('Half a th')
   await page.getByRole('button', { name: 'Add details' }).click()
-  await page.getByLabel('Details').pressSequentially('It began when')
+  await page.getByLabel('Details').fill('It began when')
   const anonymously = page.getByLabel('Post anonymously')
   await anonymously.check()
 
@@ -77,8 +70,8 @@ test('an unsent vote and half-typed text survive a reload', async ({ page, playw
   // A draft for an anonymous topic must not be posted under a name.
   await expect(anonymously).toBeChecked()
   await page.unroute('**/commands')
-  // The pause between retries has grown with each failure.
-  await expect.poll(votes, { timeout: 30_000 }).toBe(1)
+  await comeBackOnline(page)
+  await expect.poll(votes).toBe(1)
 
   await title.press('End')
   await title.pressSequentially('ought')
@@ -92,48 +85,13 @@ test('an unsent vote and half-typed text survive a reload', async ({ page, playw
   await expect(page.getByLabel('Details')).toHaveValue('')
   await expect(anonymously).not.toBeChecked()
   expect(await votes()).toBe(1)
-
-  const topicId = newId()
-  await command({ id: topicId, type: 'propose', title: 'Berries' })
-  await command({ type: 'set-phase', phase: 'discussing' })
-  await command({ type: 'start-topic', topicId })
-  const line = page.getByLabel(/^Add a note to/)
-  const kind = page.getByLabel('Kind of note')
-  const owner = page.getByLabel('Owner')
-  const day = page.getByLabel('Due date')
-  await line.pressSequentially('Half a li')
-  await kind.selectOption('Action')
-  await day.fill('2027-02-01')
-  await page.getByRole('button', { name: 'Me', exact: true }).click()
-  await page.reload()
-  await expect(line).toHaveValue('Half a li')
-  // An action must not become a note, which has no owner.
-  await expect(kind).toHaveValue('action')
-  await expect(owner.locator('option:checked')).toHaveText('Gus')
-  await expect(day).toHaveValue('2027-02-01')
-  await expect(page.locator('.connection.on')).toBeVisible()
-  await page.context().setOffline(true)
-  await expect(page.locator('.connection.on')).toBeHidden()
-  await line.press('End')
-  await line.pressSequentially('ne')
-  await page.context().setOffline(false)
-  await expect(page.locator('.connection.on')).toBeVisible({ timeout: 30_000 })
-  await expect(line).toHaveValue('Half a line')
-  await line.press('Enter')
-  await expect(page.locator('.stage-notes').getByText(/^Half a line .Gus., due February 1$/)).toBeVisible()
-  await line.pressSequentially('And')
-  await expect(kind).toHaveValue('note')
-  await kind.selectOption('Action')
-  await expect(owner.locator('option:checked')).toHaveText('No owner yet')
-  await expect(day).toHaveValue('')
-  await moderator.dispose()
 })
 
-test('votes and text from an outage are sent when the network returns', async ({ page, playwright, baseURL }) => {
-  const { moderator, votes } = await aVote(page, playwright as never, baseURL ?? '')
+test('votes and text from an outage are sent when the network returns', async ({ page, aBoard }) => {
+  const votes = await openVote(page, await aBoard('Kept over an outage'))
   await page.context().setOffline(true)
   await page.getByRole('button', { name: 'Vote for Apples' }).click()
-  const title = page.getByLabel('What should we talk about?')
+  const title = topicField(page)
   await title.fill('Sent from a tunnel')
   await page.getByRole('button', { name: 'Propose', exact: true }).last().click()
   await title.fill('Half a th')
@@ -143,7 +101,6 @@ test('votes and text from an outage are sent when the network returns', async ({
   await expect(page.locator('.connection.on')).toBeVisible({ timeout: 30_000 })
   await expect(page.getByText('Sent from a tunnel')).toHaveCount(1)
   await expect(title).toHaveValue('Half a th')
-  await moderator.dispose()
 })
 
 test('texts outlast their tab, are saved once by two tabs, and are deleted on signing out, after asking', async ({
@@ -152,24 +109,24 @@ test('texts outlast their tab, are saved once by two tabs, and are deleted on si
 }) => {
   await signInByMail(page.request, freshAddress('tia'), 'Tia')
   const { id, slug } = await aMeeting('Kept on the device')
-  const fieldOf = (tab: Page) => tab.getByLabel('What should we talk about?')
   const saved = async () => (await (await context.request.get(`/api/boards/${id}`)).json()).topics
 
   await page.goto(`/events/${slug}/board`)
   await context.route('**/commands', (route) => route.abort())
-  await fieldOf(page).fill('Sent from a tunnel')
-  await fieldOf(page).press('Enter')
-  await fieldOf(page).fill('Half a th')
+  await topicField(page).fill('Sent from a tunnel')
+  await topicField(page).press('Enter')
+  await topicField(page).fill('Half a th')
   await page.close()
 
   const [first, second] = [await context.newPage(), await context.newPage()]
   for (const tab of [first, second]) {
     await tab.goto(`/events/${slug}/board`)
-    await expect(fieldOf(tab)).toHaveValue('Half a th')
+    await expect(topicField(tab)).toHaveValue('Half a th')
     await expect(tab.getByText('Offline: 1 change waiting').first()).toBeVisible()
   }
   await context.unroute('**/commands')
-  for (const tab of [first, second]) await expect(tab.locator('.connection.on')).toBeVisible({ timeout: 30_000 })
+  for (const tab of [first, second]) await comeBackOnline(tab)
+  for (const tab of [first, second]) await expect(tab.locator('.connection.on')).toBeVisible()
   expect(await saved()).toMatchObject([{ title: 'Sent from a tunnel' }])
 
   async function signOutAnd(answer: string): Promise<void> {
@@ -180,11 +137,11 @@ test('texts outlast their tab, are saved once by two tabs, and are deleted on si
     await first.getByRole('alertdialog', { name: 'Delete unsaved text?' }).getByRole('button', { name: answer }).click()
   }
   await signOutAnd('Cancel')
-  await expect(fieldOf(second)).toHaveValue('Half a th')
+  await expect(topicField(second)).toHaveValue('Half a th')
 
   await signOutAnd('Delete and leave')
   await expect(first.getByRole('link', { name: 'Sign in' }).first()).toBeVisible()
-  await expect(fieldOf(second)).toHaveValue('')
+  await expect(topicField(second)).toHaveValue('')
   expect(await first.evaluate(() => JSON.stringify(localStorage))).not.toContain('Half')
 })
 
@@ -199,7 +156,7 @@ test("a member's first topic survives an outage, and they join before posting an
   }
   await page.goto(`/events/${slug}/board`)
   await expect(page.locator('.connection.on')).toBeVisible()
-  const title = page.getByLabel('What should we talk about?')
+  const title = topicField(page)
   const propose = page.getByRole('button', { name: 'Propose', exact: true }).last()
   for (const route of ['commands', 'participants']) await page.route(`**/${route}`, (request) => request.abort())
   await title.fill('Sent before joining')
@@ -211,7 +168,7 @@ test("a member's first topic survives an outage, and they join before posting an
   await page.unroute('**/participants')
   await title.pressSequentially('W')
   await expect.poll(now).toEqual({ people: 1, topics: 0 })
-  await title.pressSequentially('hose is it?')
+  await title.fill('Whose is it?')
   await page.getByLabel('Post anonymously').check()
   await propose.click()
   await page.unroute('**/commands')

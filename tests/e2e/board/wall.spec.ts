@@ -96,6 +96,9 @@ function everyState(room: ReturnType<typeof wallBoards>): Record<string, Board> 
   }
 }
 
+/** The states that only have longer or more texts than another one. They tell axe nothing new. */
+const repeatsMarkup = /longest (topics|discussion|pile)|^(100 topics|only topic|last topic|(2|3|12) tables)$/
+
 /** Sends the wall a board, and waits until it shows it. */
 async function show(page: Page, board: Board): Promise<void> {
   const before = await page.locator('.wall > :last-child').innerHTML()
@@ -200,6 +203,16 @@ test('the keys show one topic at a time for its pitch, and one table at a time f
   expect(await axeFindings(page)).toEqual([])
   await press('Escape', 'What should we talk about?')
   await press('ArrowRight', 'Topic 1 of 3')
+
+  await test.step('it stays on the topic that replaced a hidden one', async () => {
+    const heading = page.locator('.wall-pages-head h2')
+    await press('ArrowRight', 'Topic 2 of 3')
+    await show(page, room.moderate(proposed, { type: 'hide', what: 'topic', targetId: 'topic-2' }))
+    await expect(heading).toHaveText('Topic 2 of 2')
+    await show(page, proposed)
+    await expect(heading).toHaveText('Topic 3 of 3')
+  })
+
   await show(page, room.voting(room.collecting(['Queues', 'Caches'])))
   await expect(page.getByText('Time to vote.')).toBeVisible()
 
@@ -213,23 +226,6 @@ test('the keys show one topic at a time for its pitch, and one table at a time f
   await press('ArrowLeft', 'Thank you for coming.')
 })
 
-test('a key holds the pages, and Escape lets them turn again', async ({ page }) => {
-  await page.clock.install()
-  await openWall(page, viewBoard(wallBoards(Date.now()).collecting(someTitles(100)), 'public'))
-  const number = page.locator('.wall-page-number')
-  await expect(number).toContainText('Page')
-  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5_000))
-  await page.keyboard.press('ArrowLeft')
-  await expect(page.getByText('Resume')).toBeVisible()
-  const held = (await number.textContent()) ?? ''
-  await page.clock.fastForward(12_000)
-  await page.keyboard.press('Escape')
-  await expect(page.getByText('Resume')).toBeHidden()
-  await expect(number).toHaveText(held)
-  await page.clock.fastForward(12_000)
-  await expect(number).not.toHaveText(held)
-})
-
 test('a full room fits every screen, in every state', async ({ page }) => {
   const now = Date.now()
   const states = everyState(wallBoards(now))
@@ -241,13 +237,14 @@ test('a full room fits every screen, in every state', async ({ page }) => {
     await show(page, board)
     if (name.includes('tables')) await expect(page.locator('.wall-tile')).toHaveCount(board.tableCount)
     await page.emulateMedia({ colorScheme: at % 2 ? 'dark' : 'light' })
-    for (const size of screens) {
+    // Each state starts at the size at which the last one ended.
+    for (const size of at % 2 ? screens.toReversed() : screens) {
       await page.setViewportSize(size)
       expect.soft(await page.evaluate(misfits), `${name} at ${size.width} px`).toEqual([])
       if (name === '20 topics' && size.width > size.height)
         await expect.soft(page.locator('.wall-page-number')).toBeEmpty()
     }
-    expect.soft(await axeFindings(page), name).toEqual([])
+    if (!repeatsMarkup.test(name)) expect.soft(await axeFindings(page), name).toEqual([])
   }
 })
 
@@ -275,6 +272,18 @@ test('each of 100 topics gets its turn, also with reduced motion', async ({ page
     expect(await page.evaluate(() => document.getAnimations().length)).toBe(0)
   }
   expect(seen.toSorted()).toEqual(titles.toSorted())
+
+  await test.step('a key holds the pages, and Escape lets them turn again', async () => {
+    await page.keyboard.press('ArrowLeft')
+    await expect(page.getByText('Resume')).toBeVisible()
+    const held = (await number.textContent()) ?? ''
+    await page.clock.fastForward(12_000)
+    await page.keyboard.press('Escape')
+    await expect(page.getByText('Resume')).toBeHidden()
+    await expect(number).toHaveText(held)
+    await page.clock.fastForward(12_000)
+    await expect(number).not.toHaveText(held)
+  })
 })
 
 test('a real wall follows a split, and shows private takeaways only to a moderator', async ({ page, browser }) => {

@@ -3,10 +3,8 @@ import { newId } from '#lib/ids'
 import { formatTime, formatTimeInput } from '#lib/time/date-format'
 import { localDateOf } from '#lib/time/dates'
 import { hourMs } from '#lib/time/lengths'
-import { test } from '#tests/e2e/support/browser'
 import { listenForComplaints } from '#tests/e2e/support/complaints'
-import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
-import { signInAs } from '#tests/support/sites/site'
+import { open, test } from './boards.ts'
 
 const tenMinutes = 600_000
 
@@ -63,41 +61,30 @@ async function secondsShown(page: Page): Promise<number | null> {
   return minutes === undefined ? null : Number(minutes) * 60 + Number(seconds)
 }
 
-test('boards show the same time in browsers whose clocks are ten minutes off', async ({ page, browser }) => {
-  await signInAs(page, 'organizer')
-  const { id, slug } = await aMeeting('Clocks')
-  const send = (command: object) =>
-    page.request.post(`/api/boards/${id}/commands`, { data: { id: newId(), ...command } })
-  const topicId = newId()
-  expect((await send({ id: topicId, type: 'propose', title: 'What time is it?' })).status()).toBe(200)
-  expect((await send({ type: 'set-phase', phase: 'discussing' })).status()).toBe(200)
-  expect((await send({ type: 'start-topic', topicId })).status()).toBe(200)
+test('boards show the same time in tabs whose clocks are ten minutes off', async ({ page, context, board }) => {
+  await board.discuss()
+  const boards = [page, await context.newPage()]
+  for (const [at, tab] of boards.entries()) {
+    await shiftClock(tab, at === 0 ? tenMinutes : -tenMinutes)
+    await open(tab, board.url)
+  }
 
-  const boards = await Promise.all(
-    [0, tenMinutes, -tenMinutes].map(async (by) => {
-      const other = await (await browser.newContext()).newPage()
-      await shiftClock(other, by)
-      await other.goto(`/events/${slug}/board`)
-      await expect(other.locator('.connection.on')).toBeVisible()
-      return other
-    }),
-  )
   const differ = async () => {
     const shown = await Promise.all(boards.map(secondsShown))
     const known = shown.filter((seconds) => seconds !== null)
-    return known.length < 3 ? Number.POSITIVE_INFINITY : Math.max(...known) - Math.min(...known)
+    return known.length < boards.length ? Number.POSITIVE_INFINITY : Math.max(...known) - Math.min(...known)
   }
   // Read at slightly different moments, correct timers may differ by one second.
   await expect.poll(differ).toBeLessThanOrEqual(1)
-  expect(await secondsShown(boards[0] as Page)).toBeGreaterThan(200)
+  expect(await secondsShown(page)).toBeGreaterThan(200)
+  expect(await secondsShown(page)).toBeLessThanOrEqual(300)
 
-  for (const board of boards) await watchCup(board)
+  for (const tab of boards) await watchCup(tab)
   const apart = async () => {
     const ends = await Promise.all(boards.map(endShown))
     return Math.max(...ends) - Math.min(...ends)
   }
-  await expect.poll(apart, { timeout: 30_000 }).toBeLessThanOrEqual(300)
-  for (const board of boards) await board.context().close()
+  await expect.poll(apart, { timeout: 30_000, intervals: [250] }).toBeLessThanOrEqual(300)
 })
 
 /** Makes a browser in UTC−8 call its zone Vancouver, and take that for UTC−8, as rules from before 2026 do in winter. */
@@ -114,15 +101,15 @@ function pretendOutdatedRules(): void {
   Intl.DateTimeFormat = new Proxy(Outdated, { apply: () => new Outdated() }) as typeof Real
 }
 
-test('a browser with outdated zone rules shows the event’s hour', async ({ browser }) => {
+test('a browser with outdated zone rules shows the event’s hour', async ({ aBoard, aDevice }) => {
   const timeZone = 'America/Vancouver'
   const startsAt = new Date((Math.ceil(Date.now() / hourMs) + 3) * hourMs)
   const endsAt = new Date(+startsAt + tenMinutes)
-  const { id, slug } = await aMeeting(`Old rules ${newId().slice(0, 6)}`, {
+  const { slug } = await aBoard(`Old rules ${newId().slice(0, 6)}`, {
     ...{ startsAt, endsAt, timeZone, date: localDateOf(startsAt, timeZone) },
     ...{ startTime: formatTimeInput(startsAt, timeZone), endTime: formatTimeInput(endsAt, timeZone) },
   })
-  const page = await browser.newPage({ timezoneId: 'Etc/GMT+8' })
+  const page = await aDevice({ timezoneId: 'Etc/GMT+8' })
   const complaints = await listenForComplaints(page.context())
 
   await page.goto(`/events/${slug}`)
@@ -136,7 +123,4 @@ test('a browser with outdated zone rules shows the event’s hour', async ({ bro
   await page.goto(`/events/${slug}/board`)
   await expect(page.locator('.board-subtitle')).toContainText(`Starts ${formatTime(startsAt, 'Etc/GMT+7', 'h12')}`)
   expect(complaints).toEqual([])
-
-  await page.close()
-  await postponeMeeting(id)
 })

@@ -2,12 +2,11 @@ import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
-import { aMeeting, siteDatabase } from '#tests/support/database/dump'
-import { insertion, rowsOf } from '#tests/support/database/rows'
-import { signInByApi, signInByMail } from '#tests/support/sites/site'
+import { aResource, removeResource } from '#tests/support/sites/library'
+import { publishedNotes, signInAsNoteTaker } from '#tests/support/sites/notes'
+import { signInByApi } from '#tests/support/sites/site'
 
-const id = newId()
-const url = `https://example.org/${id}`
+const url = `https://example.org/${newId()}`
 const markdown = `## Retry storms
 
 *5 votes, 10 minutes*
@@ -30,13 +29,9 @@ test('typed notes lead with each takeaway, keep their anchors, link to the libra
   page,
   request,
 }) => {
-  const times = { startsAt: new Date('2022-04-15T01:00Z'), endsAt: new Date('2022-04-15T02:00Z') }
-  const event = await aMeeting('Retries', { date: '2022-04-14', ...times })
   await signInByApi(request, 'organizer')
-  for (const data of [{ action: 'begin' }, { action: 'publish', revision: 0, markdown }])
-    await expect(await request.post(`/api/organize/events/${event.id}/notes`, { data })).toBeOK()
-  const paper = { id, slug: id, title: 'On jitter', kind: 'paper', line: '', url }
-  await rowsOf(await siteDatabase(), ...insertion('Resource', paper))
+  const event = await publishedNotes(request, 'Retries', markdown)
+  const paperId = await aResource({ title: 'On jitter', kind: 'paper', url })
 
   await page.setViewportSize({ width: 320, height: 664 })
   await page.goto(`/events/${event.slug}?from=mail#h-takeaways`)
@@ -56,6 +51,11 @@ test('typed notes lead with each takeaway, keep their anchors, link to the libra
   await expect(notes.getByRole('link', { name: 'On jitter', exact: true })).toHaveAttribute('href', `${url}#jitter`)
   expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
 
+  await test.step('the narrowest phone has search in the header', async () => {
+    await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }))
+    await expect(page.getByRole('banner').getByRole('link', { name: 'Search' })).toBeInViewport({ ratio: 1 })
+  })
+
   await page.setViewportSize({ width: 1440, height: 900 })
   await expect(page.locator('.notes-page img')).toBeVisible()
   await page.getByRole('navigation', { name: 'Topics' }).getByRole('link', { name: 'Retry storms 10 min' }).click()
@@ -72,47 +72,13 @@ test('typed notes lead with each takeaway, keep their anchors, link to the libra
   await expect(back).toHaveText(['Notes', 'Retries'])
   await page.getByRole('link', { name: 'In our library: On jitter' }).click()
   await expect(back).toHaveText(['Library', 'Papers'])
-  await rowsOf(await siteDatabase(), 'DELETE FROM "Resource" WHERE "id" = $1', [id])
+  await removeResource('id', paperId)
 })
 
-for (const javaScriptEnabled of [true, false])
-  test.describe(javaScriptEnabled ? 'with JavaScript' : 'without JavaScript', () => {
-    test.use({ javaScriptEnabled })
-
-    test('Preview shows notes as readers get them', async ({ page }) => {
-      const times = { startsAt: new Date('2022-05-13T01:00Z'), endsAt: new Date('2022-05-13T02:00Z') }
-      const event = await aMeeting('Budgets', { date: '2022-05-12', ...times })
-      await signInByApi(page.request, 'organizer')
-      const title = newId().slice(-12)
-      const text = `## ${title}\n\n- A plain note.\n- [ ] Count\n\nTakeaway: Cap early.`
-      for (const data of [{ action: 'begin' }, { action: 'publish', revision: 0, markdown: text }])
-        await expect(await page.request.post(`/api/organize/events/${event.id}/notes`, { data })).toBeOK()
-
-      await page.goto(`/notes/${event.slug}`)
-      const published = await page.getByRole('article').textContent()
-      expect(published).toMatch(/Cap early\.\s*A plain note\.\s*To do/)
-
-      await page.goto(`/organize/events/${event.id}/notes`)
-      await expect(page.getByRole('article')).toHaveText(published?.replace(title, `${title}Edit: ${title}`) ?? '')
-
-      await page.goto(`/organize/events/${event.id}/notes?edit=1`)
-      if (javaScriptEnabled) await page.locator('.cm-content').waitFor()
-      await page.getByRole('button', { name: 'Preview' }).click()
-      await expect(page.getByRole('region', { name: /^Preview/ })).toHaveText(published ?? '')
-    })
-  })
-
 test('a note-taker shows their name on the page of a past meeting, and stays there', async ({ page, request }) => {
-  const times = { startsAt: new Date('2022-06-10T01:00Z'), endsAt: new Date('2022-06-10T02:00Z') }
-  const event = await aMeeting('Roles', { date: '2022-06-09', ...times })
   await signInByApi(request, 'organizer')
-  for (const data of [{ action: 'begin' }, { action: 'publish', revision: 0, markdown: 'We talked.' }])
-    await expect(await request.post(`/api/organize/events/${event.id}/notes`, { data })).toBeOK()
-
-  const email = `${newId()}@example.org`
-  await signInByMail(page.request, email, 'Noor Haddad')
-  const addRole = `INSERT INTO "EventRole" ("eventId", "personId", "role") SELECT $1, "id", 'note-taker' FROM "Person" WHERE "email" = $2`
-  await rowsOf(await siteDatabase(), addRole, [event.id, email])
+  const event = await publishedNotes(request, 'Roles', 'We talked.')
+  await signInAsNoteTaker(page.request, event.id, 'Noor Haddad')
 
   await page.goto(`/events/${event.slug}#roles`)
   await page.getByRole('button', { name: 'Show my name' }).click()

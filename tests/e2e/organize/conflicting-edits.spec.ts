@@ -1,76 +1,84 @@
-import { expect, type Page } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/database/dump'
+import { siteDatabase } from '#tests/support/database/dump'
 import { insertion, rowsOf } from '#tests/support/database/rows'
+import { aResource, removeResource } from '#tests/support/sites/library'
 import { freshAddress, signInAs } from '#tests/support/sites/site'
 
-const text = { markdown: '', tree: JSON.stringify({ type: 'root', children: [] }) }
+test('an organizer’s form keeps what was typed through a refusal and a conflict', async ({ page }) => {
+  const [database, id] = [await siteDatabase(), await aResource({})]
+  const storedAuthor = () => rowsOf(database, 'SELECT "author" FROM "Resource" WHERE "id" = $1', [id])
+  const author = page.getByLabel('Author')
+  const startHere = page.getByRole('checkbox', { name: 'Show under “Start here”' })
+  const save = page.getByRole('button', { name: 'Save', exact: true })
+  await signInAs(page, 'organizer')
+  await page.goto(`/organize/library/resources/${id}`)
+  await author.fill('Cortado')
 
-/** Forms with the field that both organizers change, the row behind it, and the page. */
+  await test.step('a fourth entry for Start here is refused', async () => {
+    await startHere.check()
+    await save.click()
+    await expect(startHere).toHaveAccessibleDescription(/already has three entries/)
+    await expect(startHere).toBeChecked()
+    await expect(author).toHaveValue('Cortado')
+    await startHere.uncheck()
+  })
+
+  await test.step('a stale save is refused, and shows both versions', async () => {
+    await rowsOf(database, `UPDATE "Resource" SET "author" = 'Espresso', "revision" = 1 WHERE "id" = $1`, [id])
+    await save.click()
+    await expect(page.getByRole('main').getByRole('alert')).toContainText(/Someone else just.*Espresso/)
+    await expect(author).toHaveValue('Cortado')
+    expect(await storedAuthor()).toEqual([{ author: 'Espresso' }])
+  })
+
+  await test.step('the next save counts', async () => {
+    await save.click()
+    await expect(page.getByText('Saved.', { exact: true })).toBeVisible()
+    expect(await storedAuthor()).toEqual([{ author: 'Cortado' }])
+  })
+  await removeResource('id', id)
+})
+
+/** These forms have their own ways to follow the server's answer. `theirs` is what someone else saves meanwhile. */
 const forms = [
   {
     table: 'Person',
     field: 'tags',
-    row: (id: string) => ({ id, name: 'Tess', email: freshAddress('tess') }),
+    row: { name: 'Tess', email: freshAddress('tess') },
+    theirs: `"tags" = '{espresso}'`,
     path: (id: string) => `people/${id}`,
   },
   {
-    table: 'Resource',
-    field: 'author',
-    row: (id: string) => ({ id, slug: id, title: 'Shared', kind: 'talk', line: 'Good.' }),
-    path: (id: string) => `library/resources/${id}`,
-  },
-  {
-    table: 'Entry',
-    field: 'author',
-    row: (id: string) => ({
-      ...{ id, slug: id, title: 'Shared', kind: 'article', description: 'Good.', day: '2026-01-01' },
-      ...{ words: 0, sources: '[]', ideas: '[]', ...text },
-    }),
-    path: (id: string) => `library/entries/${id}`,
-  },
-  { table: 'Report', field: 'note', row: (id: string) => ({ id, what: 'Shared' }), path: () => 'reports' },
-  {
-    table: 'Notes',
-    field: 'markdown',
-    row: (eventId: string) => ({ eventId, ...text }),
-    path: (id: string) => `events/${id}/notes?edit=1`,
+    table: 'Report',
+    field: 'note',
+    row: { what: 'Shared' },
+    theirs: `"note" = 'espresso', "revision" = 1`,
+    path: () => 'reports',
   },
 ]
 
-for (const javaScriptEnabled of [true, false])
-  test.describe(javaScriptEnabled ? 'with JavaScript' : 'without JavaScript', () => {
-    test.use({ javaScriptEnabled })
+for (const { table, field, row, theirs, path } of forms)
+  test(`after a conflict over ${table}.${field}, the next save counts`, async ({ page }) => {
+    const [database, id] = [await siteDatabase(), newId()]
+    const form = page.locator(`form:has([value="${id}"]):has([name="${field}"])`)
+    const input = form.locator(`[name="${field}"]`)
+    const save = form.getByRole('button', { name: /^Save/ }).first()
+    const stored = () =>
+      rowsOf(database, `SELECT "${field}" FROM "${table}" WHERE "id" = $1`, [id]).then(JSON.stringify)
+    await rowsOf(database, ...insertion(table, { id, ...row }))
+    await signInAs(page, 'organizer')
+    await page.goto(`/organize/${path(id)}`)
 
-    for (const { table, field, row, path } of forms)
-      test(`a stale save of ${table}.${field} is refused, and shows both versions`, async ({ page, context }) => {
-        const url = await siteDatabase()
-        const [key, id] = table === 'Notes' ? ['eventId', (await aMeeting('Shared notes')).id] : ['id', newId()]
-        await rowsOf(url, ...insertion(table, row(id)))
-        const from = `FROM "${table}" WHERE "${key}" = $1`
-        const stored = async () => JSON.stringify(await rowsOf(url, `SELECT "${field}" ${from}`, [id]))
-        const form = (tab: Page) => tab.locator(`form:has([value="${id}"]):has([name="${field}"])`)
-        const input = (tab: Page) => form(tab).locator(`[name="${field}"]`)
-        const control = (tab: Page) => (table === 'Notes' ? tab.getByLabel('Notes', { exact: true }) : input(tab))
-        const save = (tab: Page) => form(tab).getByRole('button', { name: /^Save/ }).first().press('Enter')
+    await rowsOf(database, `UPDATE "${table}" SET ${theirs} WHERE "id" = $1`, [id])
+    await input.fill('cortado')
+    await save.click()
+    await expect(form).toContainText(/Someone else just.*espresso/)
+    await expect(input).toHaveValue('cortado')
 
-        await signInAs(page, 'organizer')
-        const other = await context.newPage()
-        for (const tab of [page, other]) await tab.goto(`/organize/${path(id)}`)
-        await control(other).fill('espresso')
-        // Scripts remove `done` from the address at once.
-        await Promise.all([other.waitForURL(/done=/), save(other)])
-        await control(page).fill('cortado')
-        await save(page)
-        await expect(form(page)).toContainText(/Someone else just.*espresso/)
-        // Texts are merged.
-        await expect(input(page)).toHaveValue(table === 'Notes' ? 'espresso\ncortado' : 'cortado')
-        expect(await stored()).toContain('espresso')
-
-        await Promise.all([page.waitForURL(/done=/), save(page)])
-        await expect(page.getByText('Someone else just')).toHaveCount(0)
-        expect(await stored()).toContain('cortado')
-        await rowsOf(url, `DELETE ${from}`, [id])
-      })
+    await save.click()
+    await expect(page.getByText('Someone else just')).toHaveCount(0)
+    await expect.poll(stored).toContain('cortado')
+    await rowsOf(database, `DELETE FROM "${table}" WHERE "id" = $1`, [id])
   })

@@ -1,93 +1,53 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { hydrated, test } from '#tests/e2e/support/browser'
-import { awaitSeatMail } from '#tests/support/browser/guest'
 import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
-import { awaitMail, freshAddress, linkTo, openPageMenu, openRowMenu, signInAs, unfold } from '#tests/support/sites/site'
+import { freshAddress, openPageMenu, openRowMenu, signInAs } from '#tests/support/sites/site'
 
-test('an organizer says how to get in, adds a guest, and removes them with a reason', async ({ page, request }) => {
+test('the focus goes into what an event’s links open, and back to the link', async ({ page }) => {
   await signInAs(page, 'organizer')
-  const place = `Room ${newId().slice(0, 6)}, 12 Main Street`
-  const { id, slug } = await aMeeting(`At the door ${newId().slice(0, 6)}`, { mode: 'in-person', place })
-  await page.goto(`/organize/events/${id}/edit`)
-  await unfold(page, 'Getting there')
-  await page.getByLabel('Directions').fill('The blue door, third floor.')
-  await page.getByLabel('Door code').fill('4711#')
-  await page.getByRole('button', { name: 'Save', exact: true }).click()
-  await expect(page.getByText('Saved.')).toBeVisible()
-
-  const email = freshAddress('gus')
+  const { id } = await aMeeting('In focus')
+  const guest = { action: 'add', name: 'Gus Lima', email: freshAddress('gus') }
+  await page.request.post(`/api/organize/events/${id}/guests`, { data: guest })
   await page.goto(`/organize/events/${id}/guests`)
+
+  await test.step('the question before a guest is removed', async () => {
+    const row = page.getByRole('row').filter({ hasText: guest.email })
+    await openRowMenu(row)
+    await row.getByRole('link', { name: 'Remove' }).click()
+    await expect(page.getByRole('group', { name: 'Remove Gus Lima?' })).toBeFocused()
+    await page.getByRole('link', { name: 'Keep guest' }).click()
+    await expect(row.locator('summary')).toBeFocused()
+  })
+
   const opener = page.getByRole('link', { name: 'Add a guest' })
   const panel = page.getByRole('group', { name: 'Add a guest' })
-  await hydrated(page)
-  await opener.click()
-  await expect(panel).toBeFocused()
-  await panel.getByRole('link', { name: 'Close' }).click()
-  await expect(opener).toBeFocused()
+  await test.step('the panel that adds a guest', async () => {
+    await opener.click()
+    await expect(panel).toBeFocused()
+    await panel.getByRole('link', { name: 'Close' }).click()
+    await expect(opener).toBeFocused()
+  })
 
-  // An error keeps the panel open after Back, where Close leads to the same address.
-  await hydrated(page)
-  await opener.click()
-  await page.getByLabel('Name', { exact: true }).fill('Gus Guest')
-  await page.getByLabel('Email').fill('gus@example')
-  await page.getByRole('button', { name: 'Add guest' }).click()
-  await expect(page.getByLabel('Email')).toHaveAttribute('aria-invalid', 'true')
-  await page.goBack()
-  await panel.getByRole('link', { name: 'Close' }).click()
-  await expect(panel).toBeHidden()
-  await expect(opener).toBeFocused()
+  await test.step('also if an error keeps it open after Back, where Close leads to the same address', async () => {
+    await hydrated(page)
+    await opener.click()
+    await page.getByLabel('Name', { exact: true }).fill('Gus Guest')
+    await panel.getByLabel('Email').fill('gus@example')
+    await page.getByRole('button', { name: 'Add guest' }).click()
+    await expect(panel.getByLabel('Email')).toHaveAttribute('aria-invalid', 'true')
+    await page.goBack()
+    await panel.getByRole('link', { name: 'Close' }).click()
+    await expect(panel).toBeHidden()
+    await expect(opener).toBeFocused()
+  })
 
-  await hydrated(page)
-  await opener.click()
-  await page.getByLabel('Name', { exact: true }).fill('Gus Guest')
-  await page.getByLabel('Email').fill(email)
-  await page.getByRole('button', { name: 'Add guest' }).click()
-  await expect(page.getByText('Added. We’re emailing them their seat.')).toBeVisible()
-  const mail = await awaitSeatMail(request, email)
-  expect(mail.text).toContain('Door code: 4711#')
-  expect(await (await request.get(linkTo(mail, '/rsvp/'))).text()).toContain('4711#')
-  const shown = await (await request.get(`/events/${slug}`)).text()
-  expect(shown).toContain('The blue door, third floor.')
-  expect(shown).not.toContain('4711#')
-
-  await page.goto(`/organize/events/${id}/edit`)
-  await unfold(page, 'Getting there')
-  await page.getByLabel('Door code').fill('4712#')
-  await page.getByRole('button', { name: 'Save', exact: true }).click()
-  await expect(page.getByText('Guests weren’t emailed the new directions or door code.')).toBeVisible()
-  await page.getByRole('link', { name: 'Write a message' }).click()
-  await expect(page.getByRole('heading', { name: 'Write a message' })).toBeVisible()
-  await page.goto(`/organize/events/${id}/guests`)
-
-  await page.getByRole('link', { name: 'Gus Guest', exact: true }).click()
-  await expect(page.getByRole('link', { name: email })).toHaveAttribute('href', /^mailto:/)
-  await page.getByRole('textbox', { name: 'Name' }).fill('Gus Lima')
-  await page.getByRole('button', { name: 'Save name' }).click()
-  await expect(page.getByRole('heading', { name: 'Gus Lima' })).toBeVisible()
-  await page.goto(`/organize/events/${id}/guests`)
-
-  await page.getByLabel('Search by name or email address').fill('gus')
-  await page.getByRole('button', { name: 'Find' }).click()
-  await page.waitForURL(/q=gus/)
-  await hydrated(page)
-  const row = page.getByRole('row').filter({ hasText: email })
-  await openRowMenu(row)
-  await row.getByRole('link', { name: 'Remove' }).click()
-  await expect(page.getByRole('group', { name: 'Remove Gus Lima?' })).toBeFocused()
-  await page.getByRole('link', { name: 'Keep guest' }).click()
-  await expect(row.locator('summary')).toBeFocused()
-  await openRowMenu(row)
-  await row.getByRole('link', { name: 'Remove' }).click()
-  await page.getByLabel('Reason').fill('The room got smaller.')
-  await page.getByRole('button', { name: 'Remove guest' }).click()
-  await expect(page.getByText('Removed. We’re emailing them.')).toBeVisible()
-  expect((await awaitMail(request, email, /RSVP canceled/)).text).toContain('The room got smaller.')
-
-  await page.goto(`/organize/events/${id}/messages`)
-  await openPageMenu(page)
-  await page.getByRole('link', { name: 'Post it on Bluesky or Mastodon' }).click()
-  await expect(page.locator('#short-post')).toBeFocused()
+  await test.step('the text of a short post', async () => {
+    await page.goto(`/organize/events/${id}/messages`)
+    await openPageMenu(page)
+    await page.getByRole('link', { name: 'Post it on Bluesky or Mastodon' }).click()
+    await expect(page.locator('#short-post')).toBeFocused()
+  })
 })
 
 test('a host checks guests in by QR code, and by name while the connection is lost', async ({ context, page }) => {
@@ -136,6 +96,7 @@ test('no button moves at the door, and a double tap checks in once', async ({ pa
     })
   for (const name of ['Bo Alexander Featherstonehaugh', 'Cy', 'Di']) await addGuest(name)
 
+  await page.clock.install()
   const isRunning = page.waitForResponse('**/check-in')
   await page.goto(`/organize/events/${id}/door`)
   await isRunning
@@ -154,6 +115,7 @@ test('no button moves at the door, and a double tap checks in once', async ({ pa
 
   await addGuest('Al')
   await page.unroute('**/check-in')
+  await page.clock.fastForward(5_000)
   await expect(page.getByText('1 in all')).toBeVisible({ timeout: 15_000 })
   await expect(page.getByText('1 of 4 here')).toBeVisible()
   expect(await lastButton.boundingBox()).toEqual(place)

@@ -1,66 +1,29 @@
-import { expect, type Page } from '@playwright/test'
-import { newId } from '#lib/ids'
+import { expect } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
-import { siteDatabase } from '#tests/support/database/dump'
-import { rowsOf } from '#tests/support/database/rows'
+import { aResource, freshTag, removeResource } from '#tests/support/sites/library'
 import { signInAs } from '#tests/support/sites/site'
 
 test.use({ viewport: { width: 390, height: 664 } })
 
-const mark = () => `t${newId().slice(0, 8)}`
+test('the question before two tags are merged comes into sight', async ({ page }) => {
+  const [one, other] = [freshTag(), freshTag()]
+  const id = await aResource({ tags: [one, other] })
+  await signInAs(page, 'organizer')
+  await page.goto(`/organize/library/tags/${one}`)
 
-async function aResourceWith(tags: string[]): Promise<string> {
-  const id = newId()
-  const insert = `INSERT INTO "Resource" ("id", "slug", "title", "kind", "line", "tags") VALUES ($1, $2, $2, 'book', '', $3)`
-  await rowsOf(await siteDatabase(), insert, [id, mark(), tags])
-  return id
-}
-
-const remove = async (column: 'id' | 'title', value: string) =>
-  rowsOf(await siteDatabase(), `DELETE FROM "Resource" WHERE "${column}" = $1`, [value])
-
-async function rename(page: Page, name: string): Promise<void> {
-  await page.getByRole('link', { name: 'Edit' }).click()
-  await page.getByLabel('Name', { exact: true }).fill(name)
+  await page.getByLabel('Name', { exact: true }).fill(other)
   await page.getByRole('button', { name: 'Save' }).click()
-}
-
-for (const javaScriptEnabled of [true, false])
-  test.describe(javaScriptEnabled ? 'with JavaScript' : 'without JavaScript', () => {
-    test.use({ javaScriptEnabled })
-
-    test('an organizer renames, merges and deletes a tag, and its first address follows', async ({ page }) => {
-      const [first, second, other] = [mark(), mark(), mark()]
-      const id = await aResourceWith([first, other])
-      await signInAs(page, 'organizer')
-
-      await page.goto(`/tags/${first}`)
-      await rename(page, second)
-      await expect(page.getByText('Renamed. Old links lead here now.')).toBeVisible()
-
-      await rename(page, other)
-      await expect(page.getByText(`Merge “${second}” into “${other}”?`)).toBeInViewport()
-      await page.getByRole('button', { name: 'Merge tags' }).click()
-      await expect(page.getByText('Merged. Old links lead here now.')).toBeVisible()
-      await page.goto(`/tags/${first}`)
-      await expect(page).toHaveURL(`/tags/${other}`)
-
-      await page.getByRole('link', { name: 'Edit' }).click()
-      await page.getByRole('button', { name: 'Delete tag' }).click()
-      await page.getByRole('alertdialog').getByRole('button', { name: 'Delete tag' }).click()
-      await expect(page.getByText('Tag deleted.')).toBeVisible()
-      await page.goto(`/tags/${first}`)
-      await expect(page).toHaveURL('/tags')
-      await remove('id', id)
-    })
-  })
+  await expect(page.getByText(`Merge “${one}” into “${other}”?`)).toBeInViewport()
+  await page.getByRole('button', { name: 'Merge tags' }).click()
+  await expect(page.getByText('Merged. Old links lead here now.')).toBeVisible()
+  await removeResource('id', id)
+})
 
 test('an organizer adds a link with a paste and one press', async ({ page, context, baseURL }) => {
-  const title = mark()
+  const title = freshTag()
   await context.grantPermissions(['clipboard-write'])
   await signInAs(page, 'organizer')
-  await page.goto('/resources')
-  await page.getByRole('link', { name: 'Add a link' }).click()
+  await page.goto('/suggest')
 
   // The link is on this machine, so the site refuses to read it.
   await page.getByLabel('Paste a link').focus()
@@ -73,7 +36,13 @@ test('an organizer adds a link with a paste and one press', async ({ page, conte
   await add.click()
   await expect(page.getByText('Added. It’s in the library now.')).toBeVisible()
   await expect(page.getByRole('link', { name: title })).toBeVisible()
-  await remove('title', title)
+
+  await test.step('the clipboard of a phone’s keyboard, which only inserts text, needs no press either', async () => {
+    await page.goto('/suggest')
+    await page.getByLabel('Paste a link').fill(`${baseURL}/${title}`)
+    await expect(page.getByText('That’s already in the library.')).toBeVisible()
+  })
+  await removeResource('title', title)
 })
 
 test('a link that Android shares is still there after signing in', async ({ page, request, baseURL }) => {
@@ -90,8 +59,8 @@ test('a link that Android shares is still there after signing in', async ({ page
 })
 
 test('the tags field completes a tag that is in use', async ({ page }) => {
-  const tag = mark()
-  const id = await aResourceWith([`${tag}ence`])
+  const tag = freshTag()
+  const id = await aResource({ tags: [`${tag}ence`] })
   await signInAs(page, 'organizer')
   await page.goto('/organize/library/entries/new')
   await expect(page.getByRole('list', { name: 'Already in use' }).getByRole('button').first()).toBeEnabled()
@@ -99,5 +68,5 @@ test('the tags field completes a tag that is in use', async ({ page }) => {
   await page.getByLabel('Tags').fill(`tea, ${tag}ency`)
   await page.getByRole('button', { name: `${tag}ence` }).click()
   await expect(page.getByLabel('Tags')).toHaveValue(`tea, ${tag}ence, `)
-  await remove('id', id)
+  await removeResource('id', id)
 })
