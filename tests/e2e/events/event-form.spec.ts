@@ -1,9 +1,8 @@
 import { expect } from '@playwright/test'
-import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/database/dump'
-import { rowsOf } from '#tests/support/database/rows'
+import { aMeeting } from '#tests/support/database/dump'
+import { uniqueTitle } from '#tests/support/sites/event-scenes'
 import { signInAs, unfold } from '#tests/support/sites/site'
 
 test.use({ viewport: { width: 1440, height: 900 } })
@@ -11,7 +10,7 @@ test.use({ viewport: { width: 1440, height: 900 } })
 test.beforeEach(async ({ page }) => {
   await signInAs(page, 'organizer')
   await page.goto('/organize/events/new')
-  await page.getByLabel('Title').fill(`One form ${newId().slice(0, 6)}`)
+  await page.getByLabel('Title').fill(uniqueTitle('One form'))
   // The form suggests the latest event's format, which is any other test's.
   await page.getByLabel('Format').selectOption('online')
   // The draft is kept once the page's scripts run.
@@ -85,31 +84,39 @@ test('End moves with Start, and keeps the length', async ({ page }) => {
   await expect(end).toHaveValue('09:30')
 })
 
-test('a series keeps the privacy of the event that it repeats, without asking', async ({ page }) => {
-  const { id } = await aMeeting(`Private ${newId().slice(0, 6)}`, { chathamHouse: true, notesHidden: true })
-  await page.goto(paths.organizeEventCopy(id))
-  await page.getByLabel('Date').fill('2095-01-13')
-  await unfold(page, 'Repeat')
-  await page.getByLabel('Repeats').selectOption('monthly')
-  await page.getByLabel('New events').selectOption('false')
-  await expect(page.getByLabel('Chatham House Rule')).toHaveCount(0)
-  await page.getByRole('button', { name: 'Preview dates' }).click()
+test('a copy of an event leaves the half-typed new one alone', async ({ page }) => {
+  const [title, name] = [page.getByLabel('Title'), uniqueTitle('Copied')]
 
-  // Even if that event is gone by the time the series is saved.
-  await rowsOf(await siteDatabase(), 'DELETE FROM "Event" WHERE "id" = $1', [id])
-  await page.getByRole('button', { name: 'Create series' }).click()
-  await expect(page.getByText('Series created.')).toBeVisible()
-  const series = await page.request.get(new URL(page.url()).pathname.replace('organize', 'api'))
-  expect(await series.json()).toMatchObject({ chathamHouse: true, notesHidden: true })
+  await page.goto(paths.organizeEventCopy((await aMeeting(`${name} #4`)).id))
+  await expect(title).toHaveValue(`${name} #5`)
+  await page.getByLabel('Date').fill('2098-03-13')
+  await page.getByRole('button', { name: 'Save draft' }).click()
+  await expect(page.getByRole('heading', { name: `${name} #5` })).toBeVisible()
+
+  await page.goto('/organize/events/new')
+  await expect(title).toHaveValue(/^One form/)
 })
 
-test('the time zone can be read at every width', async ({ page }) => {
-  const zone = page.getByLabel('Time zone')
-  await zone.fill('America/Los_Angeles')
-  for (const width of [320, 390, 640, 768, 1024, 1200, 1280, 1440]) {
-    await page.setViewportSize({ width, height: 900 })
-    expect(await zone.evaluate((field) => field.scrollWidth - field.clientWidth), `${width} px`).toBe(0)
-  }
+test('the fields that are needed can be seen and read', async ({ page }) => {
+  await test.step('the place, the link and the separate seats of a hybrid event', async () => {
+    await page.setViewportSize({ width: 1280, height: 720 })
+    await page.getByLabel('Format').selectOption('In person and online')
+    for (const label of ['Place', 'Link to join'])
+      expect((await page.getByLabel(label).boundingBox())?.width).toBeGreaterThan(250)
+
+    await unfold(page, 'RSVPs')
+    await page.getByLabel('Guests in person and online').selectOption('Have separate seats')
+    await expect(page.getByLabel('Seats online')).toBeVisible()
+  })
+
+  await test.step('the time zone, at every width', async () => {
+    const zone = page.getByLabel('Time zone')
+    await zone.fill('America/Los_Angeles')
+    for (const width of [320, 390, 640, 768, 1024, 1200, 1280, 1440]) {
+      await page.setViewportSize({ width, height: 900 })
+      expect(await zone.evaluate((field) => field.scrollWidth - field.clientWidth), `${width} px`).toBe(0)
+    }
+  })
 })
 
 test('a past event needs only a title and a date', async ({ page }) => {

@@ -1,27 +1,11 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { saveSeatButton } from '#tests/support/browser/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
-import { aMeeting, siteDatabase } from '#tests/support/database/dump'
-import { rowsOf } from '#tests/support/database/rows'
+import { anEveningWithGuests } from '#tests/support/sites/event-scenes'
 
 const phone = { width: 390, height: 664 }
 const laptop = { width: 1440, height: 900 }
-
-/** An event in person with three guests, of whom Bo did not agree to be named. */
-async function anEvening(title: string, change: object = {}): Promise<string> {
-  const place = 'Example Roasters, 100 Pine St, Seattle'
-  const { id, slug } = await aMeeting(title, { mode: 'in-person', place, capacity: 20, ...change })
-  for (const name of ['Ananya Rao', 'Bo Quill', 'Kwame Mensah'])
-    await rowsOf(
-      await siteDatabase(),
-      `WITH known AS (INSERT INTO "Person" (id, email, name) VALUES ($1, $2, $3))
-       INSERT INTO "Rsvp" (id, "eventId", "personId", status, named, "queuedAt") VALUES ($1, $4, $1, 'going', $5, now())`,
-      [newId(), `${newId()}@example.org`, name, id, name !== 'Bo Quill'],
-    )
-  return `/events/${slug}`
-}
 
 async function expectOnFirstScreen(page: Page, parts: Locator[], button: Locator): Promise<void> {
   for (const part of [...parts, button]) await expect(part).toBeInViewport({ ratio: 1 })
@@ -35,7 +19,7 @@ for (const title of ['Node.js vs. Deno…', 'What we learned from a year of inci
   test(`the first screen of an event with a title of ${title.length} characters has all that a guest needs`, async ({
     page,
   }) => {
-    await page.goto(await anEvening(title))
+    await page.goto(`/events/${(await anEveningWithGuests(title)).slug}`)
     const main = page.getByRole('main')
     const parts = [
       main.locator('.event-cover'),
@@ -54,18 +38,7 @@ for (const title of ['Node.js vs. Deno…', 'What we learned from a year of inci
     expect(await sidewaysFindings(page)).toEqual([])
   })
 
-test('only guests who agreed have an avatar, and no one under the Chatham House Rule', async ({ page }) => {
-  await page.goto(await anEvening('With avatars'))
-  const avatar = (initials: string) => page.locator(`[data-initials="${initials}"]`)
-  for (const [initials, count] of Object.entries({ AR: 1, KM: 1, BQ: 0 }))
-    await expect(avatar(initials)).toHaveCount(count)
-  expect(await page.content()).not.toContain('Bo Quill')
-  await page.goto(await anEvening('Without avatars', { chathamHouse: true }))
-  await expect(page.getByText('Chatham House: share what was said')).toBeVisible()
-  await expect(page.locator('main .avatar')).toHaveCount(0)
-})
-
-test('the next event leads home and Events, and home leads to the practice board', async ({ page }) => {
+test('the next event leads home and Events', async ({ page }) => {
   for (const address of ['/events', '/']) {
     await page.goto(address)
     const next = page.getByRole('article')
@@ -74,11 +47,7 @@ test('the next event leads home and Events, and home leads to the practice board
       for (const part of [next.locator('.event-cover'), next.getByRole('heading'), next.locator('.button-primary')])
         await expect(part).toBeInViewport({ ratio: 1 })
     }
-    await expect(page.getByRole('heading', { level: 2 })).toContainText(['Later dates', 'Past events'])
   }
-  await expect(page.getByRole('main').getByRole('textbox')).toHaveCount(0)
-  await page.getByRole('link', { name: 'Try a live board' }).click()
-  await expect(page).toHaveURL('/practice')
 })
 
 test('text is as wide before its font arrives as after, so that lines wrap alike', async ({ page }) => {

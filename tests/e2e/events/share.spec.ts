@@ -3,6 +3,7 @@ import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { saveSeat } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
+import { notedEvent } from '#tests/support/sites/known'
 import { freshAddress } from '#tests/support/sites/site'
 
 const shareButton = (page: Page) => page.getByRole('button', { name: 'Share', exact: true })
@@ -46,8 +47,7 @@ test('after proposing, a guest shares the event without their topic', async ({ p
 
 test('a reader shares published notes', async ({ page, baseURL }) => {
   const shared = await recordShares(page)
-  await page.goto('/events')
-  const path = await page.locator('.notes-list-title a[href^="/notes/"]').first().getAttribute('href')
+  const path = `/notes/${notedEvent}`
   await page.goto(`${path}?page=1`)
 
   await shareButton(page).click()

@@ -1,20 +1,21 @@
-import { expect } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { toExcel } from '#lib/excel'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
-import { awaitSeatMail, confirmSeat } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
-import { awaitMail, freshAddress, linkTo, openPageMenu, signInAs } from '#tests/support/sites/site'
+import { awaitMail, freshAddress, signInAs } from '#tests/support/sites/site'
+
+test.beforeEach(({ page }) => signInAs(page, 'organizer'))
+
+/** The HTML of a page that shows what was imported. */
+const htmlOf = async (page: Page, path: string) => (await page.request.get(path)).text()
 
 test('an organizer uploads a workbook, corrects a column, and imports subscribers', async ({ page }) => {
   const email = freshAddress('imported')
   const rows = [{ Name: 'Acme', Contact: 'Ana Lima', Email: email }, { Name: 'Bo' }]
   const buffer = await toExcel(rows, ['Name', 'Contact', 'Email'], 'People')
-  await signInAs(page, 'organizer')
-  await page.goto(paths.organizeSubscribers())
-  await openPageMenu(page)
-  await page.getByRole('link', { name: 'Import subscribers' }).click()
+  await page.goto(paths.organizeImport())
   await expect(page.getByLabel('Upload a file')).toBeEnabled()
   await page
     .getByLabel('Upload a file')
@@ -33,7 +34,6 @@ test('an organizer uploads a workbook, corrects a column, and imports subscriber
 
 test('an organizer says what the values of a column mean', async ({ page }) => {
   const [stays, gone] = [freshAddress('stays'), freshAddress('gone')]
-  await signInAs(page, 'organizer')
   await page.goto(paths.organizeImport())
   await page
     .getByLabel('Or paste email addresses')
@@ -55,7 +55,6 @@ test('an organizer says what the values of a column mean', async ({ page }) => {
 
 test('an organizer pastes a list with headings and remarks, and decides who is in', async ({ page }) => {
   const [ana, bo, cy] = [freshAddress('ana'), freshAddress('bo'), freshAddress('cy')]
-  await signInAs(page, 'organizer')
   await page.goto(paths.organizeImport())
   const di = freshAddress('di')
   const list = `Ana - ${ana} - 555 0100\n\nAlumni:\nBo - ${bo}\n\nUnsubscribed:\nCy - ${cy}\n\nNew in May\nDi - ${di}`
@@ -80,12 +79,9 @@ test('an organizer pastes a list with headings and remarks, and decides who is i
   await expect(page.getByRole('row', { name: cy })).toContainText('Left out')
 })
 
-test('an organizer pastes guests and asks them, and one confirms', async ({ page, request }) => {
+test('an organizer pastes guests and asks them', async ({ page, request }) => {
   const email = freshAddress('asked')
-  await signInAs(page, 'organizer')
-  await page.goto(paths.organizeGuests((await aMeeting(`Import ${newId().slice(0, 6)}`)).id))
-  await openPageMenu(page)
-  await page.getByRole('link', { name: 'Import guests' }).click()
+  await page.goto(paths.organizeImport((await aMeeting('Asked first')).id))
   const pasted = page.getByLabel('Or paste email addresses')
   await pasted.fill('Ana Lima')
   await page.getByRole('button', { name: 'Preview' }).click()
@@ -99,17 +95,11 @@ test('an organizer pastes guests and asks them, and one confirms', async ({ page
   await page.getByRole('button', { name: 'Email 1 person now' }).click()
   const mail = await awaitMail(request, email, /You’re invited/)
   expect(mail.text).toMatch(/We moved\..*from “Our form”/s)
-
-  await page.context().clearCookies()
-  await page.goto(linkTo(mail, '/rsvp/'))
-  await confirmSeat(page)
-  await awaitSeatMail(request, email)
 })
 
-test('an organizer imports guests and writes to them, also to those who wait', async ({ page, request }) => {
+test('an organizer imports guests and is offered to write to them, also to those who wait', async ({ page }) => {
   const [going, waiting] = [freshAddress('going'), freshAddress('waiting')]
   const { id } = await aMeeting(`Move ${newId().slice(0, 6)}`, { capacity: 1 })
-  await signInAs(page, 'organizer')
   await page.goto(paths.organizeImport(id))
   await page.getByLabel('Or paste email addresses').fill(`Email,Status\n${waiting},waitlist\n${going},approved`)
   await page.getByRole('button', { name: 'Preview' }).click()
@@ -118,13 +108,10 @@ test('an organizer imports guests and writes to them, also to those who wait', a
   await page.getByLabel('Where is this list from?').fill('Our old page')
   await page.getByRole('button', { name: 'Import 2 people' }).click()
   await expect(page.getByRole('row', { name: waiting })).toContainText('Waitlist')
-
-  await page.getByRole('link', { name: 'Write to them' }).click()
-  await page.getByLabel('Subject').fill('We moved')
-  await page.getByRole('textbox', { name: 'Message' }).fill('This is our new site.')
-  await page.getByRole('button', { name: 'Save and preview' }).click()
-  await page.getByRole('button', { name: 'Send to 2 people now' }).click()
-  for (const email of [going, waiting]) await awaitMail(request, email, /We moved/)
+  await expect(page.getByRole('link', { name: 'Write to them' })).toHaveAttribute(
+    'href',
+    new RegExp(`/${id}/messages/[\\w-]+\\?waitlist=1$`),
+  )
 })
 
 test('an organizer uploads notes and links, answers a question, and leaves a link out', async ({ page }) => {
@@ -133,7 +120,6 @@ test('an organizer uploads notes and links, answers a question, and leaves a lin
     'notes.md': `# Coffee ${word} 02-03-2014\n\nPasscode: 4711\n\n## Water\n\n- **soft** is best`,
     'links.md': `- [Kept ${word}](https://example.org/${word}/1)\n- [Dropped ${word}](https://example.org/${word}/2)`,
   }
-  await signInAs(page, 'organizer')
   await page.goto(paths.organizeImport())
   await expect(page.getByLabel('Upload a file')).toBeEnabled()
   await page
@@ -154,11 +140,10 @@ test('an organizer uploads notes and links, answers a question, and leaves a lin
   await page.getByLabel(`Dropped ${word}`).uncheck()
   await page.getByRole('button', { name: 'Import', exact: true }).click()
   await expect(page.getByText('Imported 1 event and 1 resource.')).toBeVisible()
-  await page.goto(`/notes/2014-03-02-coffee-${word}`)
-  await expect(page.getByText('soft is best')).toBeVisible()
+  expect(await htmlOf(page, `/notes/2014-03-02-coffee-${word}`)).toContain('soft</strong> is best')
 })
 
-test('an organizer chooses the place for a set of posts, and approves a folder of bookmarks', async ({ page }) => {
+test('an organizer chooses the place for a set of posts, and is led to the bookmarks’ review', async ({ page }) => {
   const word = `tea${newId().slice(0, 6)}`
   const links = [1, 2].map((at) => `<DT><A HREF="https://example.org/${word}/${at}">Cups ${word} ${at}</A>`)
   const files = [
@@ -168,7 +153,6 @@ test('an organizer chooses the place for a set of posts, and approves a folder o
     ]),
     ['b.html', `<!DOCTYPE NETSCAPE-Bookmark-file-1><DL><DT><H3>${word}</H3><DL>${links.join('')}</DL></DL>`],
   ]
-  await signInAs(page, 'organizer')
   await page.goto(paths.organizeImport())
   await expect(page.getByLabel('Upload a file')).toBeEnabled()
   await page
@@ -180,14 +164,11 @@ test('an organizer chooses the place for a set of posts, and approves a folder o
   await page.getByText('Day: Field “kiedy”').click()
   await page.getByLabel('Place', { exact: true }).selectOption('field:sala')
   await page.getByRole('button', { name: 'Import', exact: true }).click()
-  await page.getByRole('link', { name: 'Review suggestions' }).click()
-  await page.getByRole('link', { name: word, exact: true }).click()
-  await expect(page.getByRole('heading', { name: word })).toBeVisible()
-  await page.getByRole('button', { name: 'Approve 2 links' }).click()
-  await page.getByRole('button', { name: 'Approve', exact: true }).click()
-  await expect(page.getByText('The links are in the library now.')).toBeVisible()
-  await page.goto(`/events/2013-01-14-${word}-1`)
-  await expect(page.getByRole('main')).toContainText('Mill House')
+  await expect(page.getByRole('link', { name: 'Review suggestions' })).toHaveAttribute(
+    'href',
+    paths.organizeSuggestions(),
+  )
+  expect(await htmlOf(page, `/events/2013-01-14-${word}-1`)).toMatch(/<main.*Mill House.*<\/main>/s)
 })
 
 test('an organizer sees mixed files as guessed, chooses a day, and has old links replaced', async ({ page }) => {
@@ -198,7 +179,6 @@ test('an organizer sees mixed files as guessed, chooses a day, and has old links
     'cups.md': `# Cups ${word}\n\nThin.`,
     'pots.md': `# Pots ${word}\n\nClay.`,
   }
-  await signInAs(page, 'organizer')
   await page.goto(paths.organizeImport())
   await expect(page.getByLabel('Upload a file')).toBeEnabled()
   await page
@@ -225,10 +205,8 @@ test('an organizer sees mixed files as guessed, chooses a day, and has old links
   await page.getByRole('list', { name: 'Files that name two days' }).getByLabel('2012-05-14.md').selectOption('name')
   await page.getByRole('button', { name: 'Import', exact: true }).click()
   await expect(page.getByText('Imported 1 event and 2 pages.')).toBeVisible()
-  await page.goto(`/events/2012-05-14-coffee-${word}`)
-  await expect(page.getByRole('heading', { name: `Coffee ${word}` })).toBeVisible()
-  await expect(page.getByRole('link', { name: 'Sign up', exact: true })).toHaveAttribute(
-    'href',
-    `https://lu.ma/${word}`,
-  )
+
+  const imported = await htmlOf(page, `/events/2012-05-14-coffee-${word}`)
+  expect(imported).toMatch(new RegExp(`<h1.*Coffee ${word}.*</h1>`))
+  expect(imported).toMatch(new RegExp(`<a [^>]*href="https://lu.ma/${word}"[^>]*>Sign up<`))
 })

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
-import { awaitMail, freshAddress, linkTo } from '#tests/support/sites/site'
+import { awaitMail, freshAddress } from '#tests/support/sites/site'
 
 test('a new person signs in by code, enters a name, and signs out everywhere', async ({ page, request }) => {
   const email = freshAddress('ada')
@@ -22,24 +22,9 @@ test('a new person signs in by code, enters a name, and signs out everywhere', a
   await expect(page).toHaveURL(/\/settings/)
   await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Ada')
 
-  // The code works only in the browser that requested it; the link in the next mail works in another one, once.
-  await page.context().clearCookies()
-  await request.post('/api/sign-in', { data: { email } })
-  const second = await expect
-    .poll(async () => (await awaitMail(request, email, /Sign in/)).id !== mail.id)
-    .toBe(true)
-    .then(() => awaitMail(request, email, /Sign in/))
-  await page.goto(linkTo(second, '/sign-in/link/'))
-  await expect(page.getByText(`with ${email}`)).toBeVisible()
-  await page.getByRole('button', { name: 'Sign in on this device' }).click()
-  await page.goto('/settings')
-  await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Ada')
   await page.getByText('Your devices').click()
   await page.getByRole('button', { name: 'Sign out of all devices' }).click()
   await page.getByRole('alertdialog').getByRole('button', { name: 'Sign out' }).click()
   await expect(page.getByRole('link', { name: 'Sign in' })).toBeVisible()
-  await page.goto('/settings')
-  await expect(page).toHaveURL(/\/sign-in/)
-  await page.goto(linkTo(second, '/sign-in/link/'))
-  await expect(page.getByRole('heading', { name: 'This link no longer works' })).toBeVisible()
+  expect((await page.request.get('/settings')).url()).toContain('/sign-in')
 })

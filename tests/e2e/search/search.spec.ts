@@ -57,21 +57,17 @@ test('Ctrl+K works on a board, and typed letters are no shortcuts there', async 
   await expect(page).toHaveURL(new RegExp(`/events/${slug}$`))
 })
 
-test('a search says when no result has every word, also in its suggestions', async ({ page }) => {
+test('the suggestions say when none has every word', async ({ page }) => {
   await page.goto('/')
   await openSearch(page)
   await field(page).fill('sluggish tail latency')
   await expect(dialog(page).getByText('No exact match. These come closest.')).toBeVisible()
-  await page.keyboard.press('Enter')
-  const main = page.getByRole('main')
-  await expect(main.getByText('No exact match.')).toBeVisible()
-  await expect(main.getByText('Doesn’t match: sluggish').first()).toBeVisible()
 })
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false })
 
-  test('a half-remembered paper leads to its page, and from there to its discussion', async ({ page }) => {
+  test('on a phone, a half-remembered paper is on the first screen of the results', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 664 })
     await page.goto('/search')
     const main = page.getByRole('main')
@@ -80,9 +76,6 @@ test.describe('without JavaScript', () => {
     const first = main.getByRole('heading', { level: 2 }).first().getByRole('link')
     await expect(first).toHaveText('The Tail at Scale')
     await expect(first).toBeInViewport()
-    await first.click()
-    await main.getByRole('link', { name: 'Tail latency' }).first().click()
-    await expect(page).toHaveURL('/notes/sample-slow-requests/tail-latency')
   })
 
   test('on a phone, the syntax is in a fold, and an excerpt shows its match within two lines', async ({ page }) => {
@@ -106,30 +99,5 @@ test.describe('without JavaScript', () => {
     await expect(page.getByText('tag:basics')).toBeHidden()
     await page.getByText('Search tips').click()
     await expect(page.getByText('tag:basics')).toBeVisible()
-  })
-
-  test('a search without results offers a wider one, tags, and the next board', async ({ page }) => {
-    const main = page.getByRole('main')
-    await page.goto('/search?q=ddia+kind:video')
-    await main.getByRole('link', { name: 'ddia', exact: true }).click()
-    await expect(main.getByRole('link', { name: 'Designing Data-Intensive Applications' })).toBeVisible()
-    await page.goto('/search?q=xylophone')
-    await expect(main.getByRole('link', { name: 'consensus' })).toHaveAttribute('href', '/tags/consensus')
-    const propose = main.getByRole('link', { name: 'Propose it as a topic' })
-    await expect(propose).toHaveAttribute('href', /\/board\?idea=xylophone#propose$/)
-  })
-
-  test('the library is searched, and a type keeps the search', async ({ page }) => {
-    await page.goto('/resources')
-    await page.getByRole('searchbox', { name: 'Search the library' }).fill('raft')
-    await page.getByRole('button', { name: 'Find' }).click()
-    const main = page.getByRole('main')
-    await expect(main.getByRole('link', { name: 'Raft Consensus Algorithm' })).toBeVisible()
-    await expect(main.getByText('Chaos Monkey')).toHaveCount(0)
-    await main.getByLabel('Type').selectOption('Papers')
-    await main.getByRole('button', { name: 'Apply' }).click()
-    await expect(page).toHaveURL('/resources?q=raft&kind=paper&sort=recent')
-    await expect(main.getByText('In Search of an Understandable Consensus Algorithm')).toBeVisible()
-    await expect(main.getByText('Raft Consensus Algorithm')).toHaveCount(0)
   })
 })

@@ -1,0 +1,37 @@
+import type { Element } from 'happy-dom'
+import type { PlainPage } from './plain-page.ts'
+
+/** Whether a closed fold hides this element. */
+export const isFolded = (element: Element): boolean => element.closest('details:not([open])') !== null
+
+/** Where the links with this name lead. A page may have one for phones, and one for wide windows. */
+export function hrefOf(page: PlainPage, name: string): string {
+  const [href, ...others] = new Set(page.findAll('a[href]', name).map((link) => link.getAttribute('href')))
+  if (!href || others.length > 0) throw new Error(`The links “${name}” lead to: ${[href, ...others].join(', ')}`)
+  return href
+}
+
+/** Presses a button that asks first, and then the answer in its question. */
+export function pressAndAnswer(page: PlainPage, button: string, answer = button): Promise<void> {
+  const opener = page.find('button[aria-haspopup=dialog]', button)
+  const question = opener.ownerDocument.getElementById(opener.getAttribute('popovertarget') ?? '')
+  if (!question) throw new Error(`“${button}” opens no question.`)
+
+  question.setAttribute('open', '')
+  return page.press(answer, question)
+}
+
+/** The HTML of the email that the page previews. */
+export const previewOf = (page: PlainPage): string => page.find('iframe').getAttribute('srcdoc') ?? ''
+
+/** All that the server sends for the open page, including the data for its scripts. */
+export const sourceOf = async (page: PlainPage): Promise<string> => (await page.request.get(page.url)).text()
+
+/** Presses a switch, and returns whether it is on afterwards. */
+export async function flip(page: PlainPage, name: string): Promise<boolean> {
+  await page.press(name)
+  return isOn(page, name)
+}
+
+export const isOn = (page: PlainPage, name: string): boolean =>
+  page.find('[role=switch]', name).getAttribute('aria-checked') === 'true'
