@@ -1,134 +1,54 @@
 import { type Browser, expect, type Page } from '@playwright/test'
-import { type Language, offeredLanguages } from '#lib/language'
+import { defaultLanguage, type Language, languages, offeredLanguages } from '#lib/language'
 import { paths } from '#lib/paths'
 import { hydrated, test } from '#tests/e2e/support/browser'
+import { layoutFaultsOf, measureTop, smallPhone, wordingFaultsOf } from '#tests/e2e/support/organize-top'
 import { visit } from '#tests/pictures/state'
-import { knowSite } from '#tests/support/sites/known'
 import { OwnSite } from '#tests/support/sites/own-site'
-import { addressesFor } from '#tests/support/sites/pages'
 import { monthlyMeeting, openRowMenu, signInAs } from '#tests/support/sites/site'
 
 let site: OwnSite
 
-test.beforeEach(async () => {
+test.beforeAll(async () => {
   // The sample in local mode has the most notices.
   site = await OwnSite.startWithSample('organize-on-a-phone')
 })
-test.afterEach(() => site.remove())
+test.afterAll(() => site.remove())
 
 async function organizersPhone(browser: Browser, javaScriptEnabled: boolean): Promise<Page> {
-  const phone = { viewport: { width: 375, height: 664 }, isMobile: true, hasTouch: true }
+  const phone = { viewport: smallPhone, isMobile: true, hasTouch: true }
   const page = await browser.newPage({ ...phone, baseURL: site.url, javaScriptEnabled })
   await signInAs(page, 'organizer')
   return page
 }
 
-/** Measures what stands above the page's content, in the browser. */
-function measureTop() {
-  const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect()
-  const wordsBox = (element: Element) => {
-    const range = document.createRange()
-    range.selectNode([...element.childNodes].find((node) => node.nodeType === Node.TEXT_NODE) ?? element)
-    return range.getBoundingClientRect()
-  }
-  const links = [...document.querySelectorAll('.tabs a, .organize-bar > .event-links a')]
-  const shown = links
-    .filter((link) => link.checkVisibility())
-    .map((link) => ({ isTab: link.matches('.tabs a'), box: link.getBoundingClientRect(), words: wordsBox(link) }))
-  const gaps = shown.flatMap((one) =>
-    shown
-      .filter(({ box }) => box.top === one.box.top && box.left > one.box.left)
-      .map(({ words }) => words.left - one.words.right),
-  )
-  const header = document.querySelector('.event-header')
-
-  return {
-    bar: Number(boxOf('.organize-bar')?.height),
-    notices: Number(boxOf('main')?.top) - Number(boxOf('.organize-bar')?.bottom),
-    rows: new Set(shown.filter(({ isTab }) => isTab).map(({ box }) => box.top)).size,
-    title: Number(boxOf('h1')?.top),
-    lowestTab: Math.min(...shown.map(({ box }) => box.height)),
-    smallestGap: Math.min(...gaps),
-    outside: shown.filter(({ box }) => box.left < 0 || box.right > 375).length,
-    hidden: links.length - shown.length,
-    search: boxOf('.toolbar input[type=search]')?.width ?? Number.POSITIVE_INFINITY,
-    hasPublicFrame: document.querySelector('.site-header, .site-footer') !== null,
-    event: header && {
-      header: JSON.stringify([header.textContent, boxOf('h1'), boxOf('.tabs')]),
-      content: Number(boxOf('main > :last-child')?.top),
-      firstGuest: boxOf('.toolbar ~ table tbody bdi')?.bottom ?? null,
-    },
-  }
-}
-
-type Top = ReturnType<typeof measureTop>
-
-async function measureAt(page: Page, address: string): Promise<Top> {
-  await visit(page, address)
-  await expect.poll(() => page.evaluate(() => document.fonts.status)).toBe('loaded')
-  return page.evaluate(measureTop)
-}
-
-function faultsOf({
-  bar,
-  notices,
-  rows,
-  title,
-  lowestTab,
-  smallestGap,
-  outside,
-  hidden,
-  event,
-  ...top
-}: Top): string[] {
-  // A missing element measures NaN, which the negated comparisons report too.
-  return [
-    top.hasPublicFrame && 'the public header or footer',
-    !(bar <= 48) && `a bar of ${bar} px`,
-    !(notices <= 30) && `notices of ${notices} px`,
-    rows > (event ? 1 : 2) && `${rows} rows of tabs`,
-    !(title <= 210) && `a title at ${title} px`,
-    lowestTab < 44 && `a tab of ${lowestTab} px`,
-    smallestGap < 11.99 && `tabs ${smallestGap} px apart`,
-    outside > 0 && 'a tab off the screen',
-    top.search < 140 && `a search field of ${top.search} px`,
-    hidden > 0 && `${hidden} hidden tabs`,
-    event && !(event.content <= 240) && `content at ${event.content} px`,
-    event?.firstGuest && event.firstGuest > 400 && `a first guest’s name that ends at ${event.firstGuest} px`,
-  ].filter((fault) => typeof fault === 'string')
-}
-
 async function switchLanguage(page: Page, language: Language): Promise<void> {
-  await visit(page, paths.organizeSettings())
-  await page.locator('select[name=language]').selectOption(language)
-  await Promise.all([page.waitForEvent('load'), page.locator('input[name=name]').press('Enter')])
-  await expect(page.locator('html')).toHaveAttribute('lang', language)
+  await site.rows('UPDATE "Site" SET "language" = $1, "hourCycle" = $2', language, languages[language].hourCycle)
+  await expect.poll(async () => (await page.request.get(paths.signIn())).text()).toContain(`<html lang="${language}"`)
 }
 
 test('in every language, Organize has one bar, and an event one header with one row of tabs', async ({ browser }) => {
-  // About 200 pages. They load faster without JavaScript, which changes nothing above the content.
-  test.slow()
+  // Pages load faster without JavaScript, which changes nothing above the content.
   const page = await organizersPhone(browser, false)
-  const known = await knowSite(page.request)
-  const addresses = addressesFor('organizer', known)
-    .map(({ address }) => address)
-    .filter((address) => address.startsWith(paths.organize()))
-    .concat(paths.organizeImport(known.event.id))
-  expect(addresses.length).toBeGreaterThan(35)
-  const ofEvent = addresses.filter((address) => /^\/organize\/(events\/(?!new)|import\?)/.test(address))
+  const guests = paths.organizeGuests((await monthlyMeeting(page.request)).id)
+  // With the event's, these have every set of tabs. languages.spec.ts checks that the other pages share their tops.
+  const sections = [paths.organizePeople(), paths.organizeLibrary(), paths.organizeMail()]
 
-  const faults: string[] = []
-  for (const language of offeredLanguages) {
+  // English comes last, and stays.
+  for (const language of offeredLanguages.toReversed()) {
     await switchLanguage(page, language)
-    const tops = new Map<string, Top>()
-    for (const address of addresses) tops.set(address, await measureAt(page, address))
+    // The other kinds of English differ only in the event's date.
+    const hasOwnWords = language === defaultLanguage || languages[language].catalog
 
-    for (const [address, top] of tops) faults.push(...faultsOf(top).map((fault) => `${language} ${address}: ${fault}`))
-    const headers = new Set(ofEvent.map((address) => tops.get(address)?.event?.header))
-    expect([...headers], language).toEqual([expect.any(String)])
-    expect(tops.get(paths.organizeGuests(known.event.id))?.event?.firstGuest, language).toEqual(expect.any(Number))
+    for (const address of hasOwnWords ? [guests, ...sections] : [guests]) {
+      await visit(page, address)
+      await expect.poll(() => page.evaluate(() => document.fonts.status)).toBe('loaded')
+      const top = await measureTop(page)
+
+      expect.soft([...layoutFaultsOf(top), ...wordingFaultsOf(top)], `${address} in ${language}`).toEqual([])
+      if (address === guests) expect.soft(top.event?.firstGuest, language).toEqual(expect.any(Number))
+    }
   }
-  expect(faults).toEqual([])
   await page.context().close()
 })
 

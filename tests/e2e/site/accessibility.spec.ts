@@ -2,20 +2,18 @@ import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { bottomBar, chooseInMenu, chooseInMore, openMenu, openMore } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
-import { confirmSeat, expectSeatSaved, guestWords } from '#tests/support/browser/guest'
-import { axeFindings } from '#tests/support/browser/looks'
+import { saveSeat } from '#tests/support/browser/guest'
+import { axeFindings, contentFindings } from '#tests/support/browser/looks'
 import { aMeeting, cancelMeeting, shortenTimeboxes } from '#tests/support/database/dump'
-import { knowSite } from '#tests/support/sites/known'
-import { publishEvent, signInAs } from '#tests/support/sites/site'
+import { freshAddress, signInAs } from '#tests/support/sites/site'
 
-// Accessibility of pages after interactions. every-page.spec.ts checks every page as it first opens.
+// Accessibility of pages after interactions. every-page.spec.ts checks every page as it first opens, and
+// keyboard.spec.ts the steps of an RSVP and of a new event.
 
 test.describe.configure({ mode: 'parallel' })
 
-/** Looks at a page without its header and footer, which no interaction here changes. */
 async function look(page: Page, state: string): Promise<void> {
-  const shared = ['.site-header', '.site-footer']
-  expect.soft(await axeFindings(page, undefined, 'html', shared), state).toEqual([])
+  expect.soft(await contentFindings(page), state).toEqual([])
 }
 
 /** Looks at an open dialog alone: the page behind it has been looked at, and is inert. */
@@ -31,56 +29,39 @@ async function sendAsIs(page: Page, button: string): Promise<void> {
   await form.getByRole('button', { name: button }).click()
 }
 
-test("a visitor's refused, waiting, confirmed, changed and canceled RSVP", async ({ page }) => {
-  const known = await knowSite(page.request)
-  await page.goto(`/events/${known.event.slug}`)
-  await sendAsIs(page, guestWords.saveSeat)
-  await expect(page).toHaveURL(/draft=/)
-  await look(page, 'RSVP refused')
-  await page.goto(`/events/${known.event.slug}?sent=1`)
-  await look(page, 'RSVP sent')
+test('a refused sign-in, a refused change of an RSVP, broken links, and a filtered list', async ({ page, request }) => {
   await page.goto('/sign-in')
   await sendAsIs(page, 'Email me a link')
   await expect(page).toHaveURL(/draft=/)
   await look(page, 'sign-in refused')
-  await page.goto(`/rsvp/${known.rsvpToken}`)
-  await confirmSeat(page)
-  await expectSeatSaved(page)
-  await look(page, 'RSVP confirmed')
+
+  const { slug } = await aMeeting('Changed badly')
+  await page.goto(await saveSeat(request, slug, freshAddress('axe')))
   await page.getByText('Change my RSVP').click()
   await page.getByRole('link', { name: 'Change name or add a topic' }).click()
   await page.getByLabel('Your name').fill(' ')
   await sendAsIs(page, 'Save')
   await expect(page).toHaveURL(/draft=/)
   await look(page, 'change refused')
-  await page.goto(`/rsvp/${known.rsvpToken}`)
-  await page.getByRole('button', { name: 'I can’t make it' }).click()
-  await look(page, 'question before leaving')
-  await page.getByRole('button', { name: 'Give up my seat' }).click()
-  await expect(page.getByText('You canceled your RSVP.')).toBeVisible()
-  await look(page, 'RSVP cancelled')
+
   for (const address of ['/nowhere', '/rsvp/broken', '/sign-in/link/broken', '/sign-in/code', '/resources?kind=book']) {
     await page.goto(address)
     await look(page, address)
   }
 })
 
-test("an organizer's refused form, new event and notes", async ({ page }) => {
+test('an event without guests or topics, and its board once it is canceled', async ({ page }) => {
   await signInAs(page, 'organizer')
-  await page.goto('/organize/events/new')
-  await sendAsIs(page, 'Save draft')
-  await expect(page.locator('.notice-error').first()).toBeVisible()
-  await look(page, 'event refused')
-  const { id, slug } = await publishEvent(page, `Nobody yet ${newId().slice(0, 6)}`)
-  await look(page, 'event published')
+  const { id, slug } = await aMeeting('Nobody yet')
   for (const address of [`/organize/events/${id}/notes`, `/events/${slug}`]) {
     await page.goto(address)
     await look(page, address)
   }
+
   await cancelMeeting(id)
   await page.goto(`/events/${slug}/board`)
   await expect(page.getByText('This event is canceled.').first()).toBeVisible()
-  await look(page, 'the board of a cancelled meeting')
+  await look(page, 'the board of a canceled event')
 })
 
 test('a board from the first topic to the end, for a guest and a moderator', async ({ page, browser }) => {

@@ -1,53 +1,46 @@
-import { expect, type Page, type Response } from '@playwright/test'
-import { test } from '#tests/e2e/support/browser'
+import { expect, type Page } from '@playwright/test'
+import { helpSections } from '#components/layout/help-sections.ts'
+import { paths } from '#lib/paths'
+import { dontWaitForScripts, test } from '#tests/e2e/support/browser'
 import { listenForComplaints } from '#tests/e2e/support/complaints'
 import {
   axeFindings,
   focusFindings,
-  sharedParts,
   sidewaysFindings,
   spacingFindings,
+  trackRepeatedParts,
 } from '#tests/support/browser/looks'
 import { knowSite } from '#tests/support/sites/known'
-import { addressesFor, type Visit } from '#tests/support/sites/pages'
+import { addressesFor } from '#tests/support/sites/pages'
 import { signInAs } from '#tests/support/sites/site'
+import { openPage } from './crawl.ts'
 
-test.describe.configure({ mode: 'parallel' })
+const wide = { width: 1440, height: 800 }
 
-async function open(page: Page, { address, live }: Visit): Promise<Response | null> {
-  const answer = await page.goto(address)
-  expect(answer?.status(), address).toBe(200)
-  await expect(page.getByRole('heading', { level: 1 }), address).toBeVisible()
-  if (live) await expect(page.locator('.connection.on')).toBeVisible()
-  return answer
+test.describe.configure({ mode: 'parallel', timeout: 900_000 })
+test.use({ viewport: wide })
+test.beforeEach(({ page }) => dontWaitForScripts(page))
+
+const repeatedPartsOf = trackRepeatedParts()
+
+function headingFindings(page: Page): Promise<string[]> {
+  return page.evaluate(() => {
+    const { length } = [...document.querySelectorAll('h1')].filter((heading) =>
+      heading.checkVisibility({ visibilityProperty: true }),
+    )
+    return length === 1 ? [] : [`shows ${length} main headings`]
+  })
 }
 
-const large = { width: 1440, height: 800 }
-/** Equals 1280 x 1024 at 400 % zoom. There, axe checks only the size of targets. */
-const small = { width: 320, height: 256 }
-
-/** The headers and footers that have been looked at, with the size of the window. */
-const checked = new Set<string>()
-
-async function lookIn(page: Page, size: typeof large): Promise<string[]> {
-  if (page.viewportSize()?.width !== size.width) await page.setViewportSize(size)
-  const parts = (await sharedParts(page)).map(([selector, html]) => ({ selector, key: `${size.width} ${html}` }))
-  const known = parts.filter(({ key }) => checked.has(key)).map(({ selector }) => selector)
-  for (const { key } of parts) checked.add(key)
-  const found = [
-    ...(await sidewaysFindings(page)),
-    ...(await axeFindings(page, size === small ? ['target-size'] : undefined, 'html', known)),
-    ...(await spacingFindings(page)),
-    ...(await focusFindings(page, known)),
-  ]
-  return found.map((line) => `at ${size.width} px: ${line}`)
-}
-
-/** The problems of the current page at both window sizes. Begins with the current size, as changing it takes time. */
 async function look(page: Page): Promise<string[]> {
-  const [first, second] =
-    page.viewportSize()?.width === small.width ? ([small, large] as const) : ([large, small] as const)
-  return [...(await lookIn(page, first)), ...(await lookIn(page, second))]
+  const except = await repeatedPartsOf(page)
+  return [
+    ...(await headingFindings(page)),
+    ...(await sidewaysFindings(page)),
+    ...(await axeFindings(page, undefined, 'html', except)),
+    ...(await spacingFindings(page)),
+    ...(await focusFindings(page, except)),
+  ]
 }
 
 const day = String.raw`\w+, \w+ \d+, (?:\d{4}, )?`
@@ -81,38 +74,50 @@ async function words(page: Page, served: string): Promise<{ now: string; before:
   return { now: flat(texts.now), before: flat(texts.before) }
 }
 
-test('every page for a visitor passes all checks, small and large, and has the same text without JavaScript', async ({
+test('every page for a visitor passes all checks, and has the same text without JavaScript', async ({
   page,
   browser,
 }) => {
-  test.setTimeout(900_000)
   const complaints = await listenForComplaints(page.context())
-  await page.setViewportSize(large)
   const known = await knowSite(page.request)
   // Boards have other styles without JavaScript.
-  const plain = await browser.newPage({ javaScriptEnabled: false, viewport: large })
-  for (const seen of addressesFor('visitor', known)) {
-    const answer = await open(page, seen)
-    expect.soft(await look(page), seen.address).toEqual([])
-    if (seen.live) await open(plain, { ...seen, live: false })
-    else {
-      const { now, before } = await words(page, (await answer?.text()) ?? '')
-      expect.soft(before, seen.address).toBe(now)
+  const plain = await browser.newPage({ javaScriptEnabled: false, viewport: wide })
+
+  for (const { address, live } of addressesFor('visitor', known)) {
+    const answer = await openPage(page, { address, live })
+    expect.soft(await look(page), address).toEqual([])
+
+    if (live) {
+      expect((await plain.goto(address))?.status(), address).toBe(200)
+      expect.soft(await headingFindings(plain), `${address} without JavaScript`).toEqual([])
+    } else {
+      const { now, before } = await words(page, await answer.text())
+      expect.soft(before, address).toBe(now)
     }
   }
   expect(complaints).toEqual([])
   await plain.context().close()
 })
 
-test('every page for an organizer passes all checks, small and large', async ({ page }) => {
-  test.setTimeout(900_000)
+test('every page for an organizer passes all checks, and each in Organize links to its section of Help', async ({
+  page,
+}) => {
   const complaints = await listenForComplaints(page.context())
-  await page.setViewportSize(large)
   const known = await knowSite(page.request)
   await signInAs(page, 'organizer')
-  for (const seen of [...addressesFor('member', known), ...addressesFor('organizer', known)]) {
-    await open(page, seen)
-    expect.soft(await look(page), seen.address).toEqual([])
+  const helpLinks = new Set<string | null | undefined>()
+
+  for (const { address, live } of [...addressesFor('member', known), ...addressesFor('organizer', known)]) {
+    await openPage(page, { address, live })
+    expect.soft(await look(page), address).toEqual([])
+    if (!address.startsWith(paths.organize())) continue
+
+    const help = await page.evaluate(() =>
+      document.querySelector('.organize-links [target=_blank]')?.getAttribute('href'),
+    )
+    expect.soft(Object.values(helpSections), address).toContain(help)
+    helpLinks.add(help)
   }
+  expect(helpLinks.size).toBeGreaterThan(25)
   expect(complaints).toEqual([])
 })

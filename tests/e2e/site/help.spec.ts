@@ -1,8 +1,7 @@
 import { expect } from '@playwright/test'
 import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
-import { knowSite } from '#tests/support/sites/known'
-import { addressesFor } from '#tests/support/sites/pages'
+import { aMeeting } from '#tests/support/database/dump'
 import { signInAs, unfold } from '#tests/support/sites/site'
 
 test.use({ javaScriptEnabled: false, viewport: { width: 390, height: 664 } })
@@ -39,26 +38,12 @@ test('a visitor finds a task in Help, on a phone without JavaScript', async ({ p
   expect(contents?.x).toBeGreaterThan(Number(text?.x) + Number(text?.width))
 })
 
-test('each page of Organize opens its section of Help in a new tab', async ({ page, context }) => {
+test('a page of Organize opens its section of Help in a new tab', async ({ page, context }) => {
   await signInAs(page, 'organizer')
-  const known = await knowSite(page.request)
+  const { id } = await aMeeting('In need of help')
   const help = page.getByRole('navigation', { name: 'Organize' }).getByRole('link', { name: 'Help' })
 
-  const addresses = addressesFor('organizer', known).filter(({ address }) => address.startsWith(paths.organize()))
-  const targets = new Set<string>()
-  for (const { address } of addresses) {
-    const html = await (await page.request.get(address)).text()
-    const [, href = ''] = /<a href="(\/help\/[^"]+#[^"]+)" target="_blank"[^>]*nav-link/.exec(html) ?? []
-    expect(href, address).not.toBe('')
-    targets.add(href)
-  }
-  expect(targets.size).toBeGreaterThan(25)
-  for (const href of targets) {
-    const [path = '', anchor] = href.split('#')
-    expect(await (await page.request.get(path)).text(), href).toContain(` id="${anchor}"`)
-  }
-
-  await page.goto(paths.organizeEdit(known.event.id))
+  await page.goto(paths.organizeEdit(id))
   await page.getByLabel('Title', { exact: true }).fill('Not saved yet')
   await unfold(page, 'Menu')
   const [tab] = await Promise.all([context.waitForEvent('page'), help.click()])

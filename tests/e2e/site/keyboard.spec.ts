@@ -4,13 +4,18 @@ import { bottomBar } from '#tests/e2e/support/board-page'
 import { hydrated, test } from '#tests/e2e/support/browser'
 import { keyboard } from '#tests/e2e/support/keys'
 import { awaitConfirmLink, expectSeatSaved, guestWords } from '#tests/support/browser/guest'
+import { contentFindings } from '#tests/support/browser/looks'
 import { aMeeting, shortenTimeboxes } from '#tests/support/database/dump'
 import { awaitMail, freshAddress, signInAs } from '#tests/support/sites/site'
 
 // Uses only Tab, Enter, Space, arrows, Escape and letters. `keyboard` fails if a focused element shows no focus, or if Tab
-// cannot reach an element.
+// cannot reach an element. Axe looks at the states of forms on the way.
 
 test.describe.configure({ mode: 'parallel' })
+
+async function look(page: Page, state: string): Promise<void> {
+  expect.soft(await contentFindings(page), state).toEqual([])
+}
 
 test('a visitor saves a seat and confirms it by keyboard', async ({ page }) => {
   const email = freshAddress('keys')
@@ -24,19 +29,24 @@ test('a visitor saves a seat and confirms it by keyboard', async ({ page }) => {
   await page.waitForURL(/draft=/)
   await hands.left(/address/)
   await expect.poll(async () => (await hands.here()).role).toBe('alert')
+  await look(page, 'RSVP refused')
   await hands.use(/address/)
   await hands.left('Email')
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type(email)
   await hands.use(guestWords.saveSeat)
   await expect(page.getByText('Check your email.')).toBeVisible()
+  await look(page, 'RSVP sent')
 
   await page.goto(await awaitConfirmLink(page.request, email))
   await hands.use(guestWords.confirm)
   await expectSeatSaved(page)
+  await look(page, 'RSVP confirmed')
   await hands.use('I can’t make it', 'Space')
+  await look(page, 'question before leaving')
   await hands.use('Give up my seat')
   await expect(page.getByText('You canceled your RSVP.')).toBeVisible()
+  await look(page, 'RSVP canceled')
   await hands.use('Undo')
   await expect(page.getByText('You have your seat back.')).toBeVisible()
 })
@@ -44,7 +54,7 @@ test('a visitor saves a seat and confirms it by keyboard', async ({ page }) => {
 test('a person signs in by code and signs out by keyboard', async ({ page }) => {
   const email = freshAddress('keys')
   const hands = keyboard(page)
-  await page.goto('/')
+  await page.goto('/about')
   await hands.use('Sign in')
   await page.waitForURL(/sign-in/)
   await hands.write('Email', email)
@@ -60,10 +70,6 @@ test('a person signs in by code and signs out by keyboard', async ({ page }) => 
   await hydrated(page)
   await hands.to('Account of Kay')
   await expect(page.locator('summary[aria-haspopup]')).toBeFocused()
-  await hands.press('Enter')
-  await expect(page.getByRole('menu')).toBeVisible()
-  await hands.press('Escape')
-  await hands.left('Account of Kay')
   await hands.press('Enter')
   await hands.left('Your RSVPs')
   const choose = async (name: string) => {
@@ -247,12 +253,14 @@ test('an organizer writes, publishes and edits an event by keyboard', async ({ p
   await hands.write(/^End/, '0600PM')
   await hands.use(/^Save|^Create/)
   await hands.left(/^Check the/)
+  await look(page, 'event refused')
   await hands.use('The event has to end after it starts.')
   await hands.press('ControlOrMeta+a')
   await page.keyboard.type('0700PM')
   await hands.use(/^Save|^Create/)
   await page.waitForURL(/\/organize\/events\/[0-9a-f-]{36}/)
   await Promise.all([page.waitForURL(/done=published/), hands.use(/^Publish/)])
+  await look(page, 'event published')
   await hands.use('Edit event')
   await page.waitForURL(/\/edit$/)
   await hands.write('Title', 'Edited by keys')

@@ -1,17 +1,22 @@
-import { type Browser, expect, type Page } from '@playwright/test'
+import { type Browser, type BrowserContext, expect, type Page } from '@playwright/test'
 import { Client } from 'pg'
-import { newId } from '#lib/ids'
 import { testLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { compileCatalog, loadCatalog } from '#lib/translation/catalogs'
-import { hydrated, test } from '#tests/e2e/support/browser'
-import { aBoard, aMeeting, organizeData } from '#tests/pictures/scenes'
+import { loadCatalog } from '#lib/translation/catalogs'
+import { dontWaitForScripts, hydrated, test } from '#tests/e2e/support/browser'
+import { layoutFaultsOf, measureTop, smallPhone, type Top } from '#tests/e2e/support/organize-top'
+import { aBoard, aMeeting } from '#tests/pictures/scenes'
 import { enter } from '#tests/pictures/shoot'
 import { everybody, live, type State, visit } from '#tests/pictures/state'
-import { boardStates, eventStates, linkStates } from '#tests/pictures/states'
-import { formStates } from '#tests/pictures/states-forms'
-import { organizeStates } from '#tests/pictures/states-organize'
-import { brokenWordFindings, shownLinesOf, sidewaysFindings } from '#tests/support/browser/looks'
+import {
+  axeFindings,
+  brokenWordFindings,
+  focusFindings,
+  shownLinesOf,
+  sidewaysFindings,
+  spacingFindings,
+  trackRepeatedParts,
+} from '#tests/support/browser/looks'
 import { haltTimedJobs } from '#tests/support/sites/halt-timed-jobs'
 import { knowSite } from '#tests/support/sites/known'
 import { OwnSite } from '#tests/support/sites/own-site'
@@ -20,165 +25,41 @@ import { mailsTo, unfold } from '#tests/support/sites/site'
 import { Findings, textsOfHtml } from '#tests/support/translation/find-english'
 import { makeContentGreek, toGreek } from '#tests/support/translation/greek-content'
 import { inGerman } from '#tests/support/translation/in-german'
+import { openPage } from './crawl.ts'
+import { createStates, dialogStates, looksAsForMember } from './phone-states.ts'
+
+const phone = { width: 360, height: 740 }
+/** Equals 1280 x 1024 at 400 % zoom. */
+const zoomed = { width: 320, height: 256 }
 
 let site: OwnSite
+let database: { url: string; stop: () => Promise<void> }
+let db: Client
 
-test.beforeEach(async () => {
+test.beforeAll(async () => {
   site = await OwnSite.startWithSample('languages')
+  // The schedule would put a calendar invite into the mailbox at any moment, perhaps still in English.
+  await haltTimedJobs(site)
+  database = await site.database()
+  db = new Client({ connectionString: database.url })
+  await db.connect()
 })
-test.afterEach(() => site.remove())
 
-/** These states of tests/pictures find elements by English words, wait long, or aren't rendered by the site. */
-const skippedStates = [
-  'board-dialog-people',
-  'board-offline',
-  'refused-settings',
-  'refused-delete',
-  'refused-code',
-  'refused-site',
-  'address-change',
-  'account-menu',
-  'toast',
-  'organize-test-mail',
-  'organize-question',
-  '503',
-]
+test.afterAll(async () => {
+  await db.end()
+  await database.stop()
+  await site.remove()
+})
 
-/** The ways to a moderator's dialogs during the vote: the first words of each button to press. */
-const waysToDialogs = [
-  ['People on this board'],
-  ['Propose'],
-  ['Menu'],
-  ...[
-    'Share',
-    'Set a timer',
-    'Tables…',
-    'Enter paper votes',
-    'Reset votes',
-    'Settings',
-    'Moderator log',
-    'Sounds and alerts',
-    'Shortcuts',
-    'Closing round',
-  ].map((item) => ['Menu', item]),
-  ['More for'],
-  ...['Edit', 'Merge', 'Withdraw'].map((item) => ['More for', item]),
-]
+const findings = new Findings()
 
-const inTestLanguage = (english: string) =>
-  String(compileCatalog(`msgid ""\nmsgstr ""\n\nmsgid "${english}"\nmsgstr ""\n`, testLanguage).all[english])
-
-function pageStates(looker: Looker, known: Known): State[] {
-  return addressesFor(looker, known).map(({ address, live: isLive }) => ({
-    name: address,
-    by: [looker],
-    go: async (page) => {
-      // A page repeats what was searched for.
-      await visit(page, address.replace(/(?<==)distributed(?:\+|%20)systems|(?<=%3A)now$/i, toGreek))
-      if (isLive) await page.locator('.connection.on').waitFor({ state: 'attached' })
-    },
-  }))
-}
-
-/** Presses the last button that starts with these words, even if phones hide it, and waits for its dialog. */
-async function openDialog(page: Page, words: string): Promise<void> {
-  const name = new RegExp(`^\\s*${inTestLanguage(words)}`)
-  await page.getByRole('button', { name, includeHidden: true }).last().dispatchEvent('click')
-  await page.locator('dialog[open]').waitFor()
-}
-
-/** The texts of a board's dropdowns and ⋯ dialogs, which exist only while open. Of a list, it opens the first item. */
-async function textsOfMenus(page: Page): Promise<string[]> {
-  if (await page.locator('dialog[open]').count()) return []
-
-  const texts: string[] = []
-  const menu = page.locator('dialog[open], .dropdown-items')
-  for (const button of await page.locator('.board :is(.dropdown > button, .more:not(li + li *))').all()) {
-    await button.dispatchEvent('click')
-    texts.push(...textsOfHtml(await menu.innerHTML()))
-    await page.keyboard.press('Escape')
-    await menu.waitFor({ state: 'detached' })
-  }
-  return texts
-}
-
-async function dialogStates(db: Client, organizer: Page, { id, slug }: { id: string; slug: string }): Promise<State[]> {
-  // Share needs a join code, and the moderator log an entry.
-  await db.query(`UPDATE "Board" SET "joinCode" = 'JKH7K3' WHERE "id" = $1`, [id])
-  for (const command of [
-    { type: 'propose', title: toGreek('My own topic') },
-    { type: 'lock-board' },
-    { type: 'unlock-board' },
-  ])
-    await expect(
-      await organizer.request.post(paths.api.boardCommands(id), { data: { id: newId(), ...command } }),
-    ).toBeOK()
-  const ofModerator = waysToDialogs.map(
-    (way): State => ({
-      name: `dialog ${way.join(' > ')}`,
-      by: ['organizer'],
-      go: async (page) => {
-        await live(page, slug)
-        for (const words of way) await openDialog(page, words)
-      },
-    }),
-  )
-  const removeFirstTopic = async (page: Page) => {
-    await live(page, slug)
-    await page.locator('.topic .more').first().click()
-    await openDialog(page, 'Remove')
-  }
-  const refuseJoin = async (page: Page) => {
-    await live(page, slug)
-    await page.locator('form.board-join button').first().click()
-    await page.locator('[aria-invalid="true"]').first().waitFor()
-  }
-  const joinAndRename = async (page: Page) => {
-    await live(page, slug)
-    await page.getByLabel(inTestLanguage('Your name')).fill(toGreek('Gus'))
-    await page.keyboard.press('Enter')
-    for (const words of ['People on this board', 'Change name']) await openDialog(page, words)
-  }
-  return [
-    ...ofModerator,
-    { name: 'dialog Remove', by: ['organizer'], go: removeFirstTopic },
-    { name: 'refused-join', by: ['visitor'], go: refuseJoin },
-    { name: 'dialog Change name', by: ['visitor'], go: joinAndRename },
-  ]
-}
-
-async function wallStates(db: Client): Promise<State[]> {
-  const states: State[] = []
-  for (const phase of ['collecting', 'voting', 'discussing', 'closed'] as const) {
-    const { id, slug } = await aMeeting(db, 'Wall')
-    await aBoard(db, id, { phase, ...(phase === 'discussing' && { minutesLeft: 30 }) })
-    states.push({ name: `wall-${phase}`, by: ['visitor'], go: (page) => visit(page, paths.wallScreen(slug)) })
-  }
-  return states
-}
-
-async function createStates(browser: Browser, db: Client): Promise<State[]> {
-  const states: State[] = [
-    ...(await boardStates(db)),
-    ...(await eventStates(db)),
-    ...(await linkStates(browser, site.url, db)),
-    ...formStates,
-    ...(await organizeStates(db, await organizeData(db))).filter(({ name }) => name !== 'organize-people-none'),
-    {
-      name: 'no one found',
-      by: ['organizer'],
-      go: (page) => visit(page, paths.organizePeople({ q: toGreek('nobody') })),
-    },
-    { name: '404', by: ['visitor'], go: (page) => visit(page, `/${toGreek('nowhere')}`, 404) },
-    ...(await wallStates(db)),
-  ]
-  return states.filter(({ name }) => !skippedStates.includes(name))
-}
-
-async function openPhone(browser: Browser, looker: Looker): Promise<Page> {
-  const page = await (await enter(browser, site.url, looker)).newPage()
-  await page.setViewportSize({ width: 360, height: 740 })
-  return page
+async function openTab(browser: Browser, looker: Looker): Promise<Page> {
+  const context = await enter(browser, site.url, looker)
+  // Otherwise each link that gets the focus would fetch its page.
+  await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }))
+  // React reports a failed hydration as a page error.
+  context.on('weberror', (error) => findings.add(looker, [`${error.error().message} at ${error.page()?.url()}`]))
+  return context.newPage()
 }
 
 async function switchToTestLanguage(page: Page): Promise<void> {
@@ -190,91 +71,209 @@ async function switchToTestLanguage(page: Page): Promise<void> {
   await expect(page.locator('html')).toHaveAttribute('lang', testLanguage)
 }
 
-async function checkStates(page: Page, looker: Looker, states: State[], findings: Findings, db: Client): Promise<void> {
-  let place = ''
-  // React reports a failed hydration as a page error.
-  page.on('pageerror', ({ message }) => findings.add(place, [`${message} at ${page.url()}`]))
-  for (const { name, go } of states.filter(({ by }) => by.includes(looker))) {
-    place = `${name} as ${looker}`
-    try {
-      await go(page)
-      await hydrated(page)
-      const overflows = await sidewaysFindings(page)
-      const dialogOverflows = await page
-        .locator('dialog[open]')
-        .evaluateAll((all) => all.some((one) => one.scrollWidth > one.clientWidth))
-      if (dialogOverflows) overflows.push('has a dialog that scrolls sideways')
-      findings.add(
-        looker,
-        overflows.map((problem) => `${name} ${problem}`),
-      )
-      findings.add(place, await brokenWordFindings(page))
-      const header = page.locator('.board-name')
-      if (looker === 'organizer' && (await header.count()) && (await shownLinesOf(header)) > 2)
-        findings.add(place, ['has more than two lines in its header'])
-      // A board gets its code when it is first opened.
-      const { rows } = await db.query<{ joinCode: string | null }>('SELECT "joinCode" FROM "Board"')
-      findings.addEnglish(
-        place,
-        [...textsOfHtml(await page.content()), ...(await textsOfMenus(page))],
-        rows.flatMap(({ joinCode }) => joinCode ?? []),
-      )
-    } catch (error) {
-      findings.add(looker, [`${name} could not be checked: ${String(error).slice(0, 300)}`])
-    }
-  }
-  await page.context().close()
+/** Runs the checks of one place. If they throw, that is a finding, and the crawl goes on. */
+async function checkPlace(place: string, check: () => Promise<string[]>): Promise<void> {
+  const problems = await check().catch((error) => [`could not be checked: ${String(error).slice(0, 300)}`])
+  findings.add(
+    'a narrow window',
+    problems.map((problem) => `${place} ${problem}`),
+  )
 }
 
-test('after a switch of language, no page has English words, overflows a phone or has an error', async ({
+async function findEnglish(place: string, html: string): Promise<void> {
+  // A board gets its code when it is first opened.
+  const { rows } = await db.query<{ joinCode: string }>('SELECT "joinCode" FROM "Board" WHERE "joinCode" IS NOT NULL')
+  findings.addEnglish(
+    place,
+    textsOfHtml(html),
+    rows.map(({ joinCode }) => joinCode),
+  )
+}
+
+/** A page's HTML, and that of a board's dropdowns and ⋯ dialogs, which exist only while open. Of a list, it opens the first. */
+function htmlWithMenus(page: Page): Promise<string> {
+  return page.evaluate(async () => {
+    const openMenu = () => document.querySelector('dialog[open], .dropdown-items')
+    const until = async (isDone: () => unknown) => {
+      for (const end = Date.now() + 60_000; !isDone(); await new Promise((go) => setTimeout(go, 10)))
+        if (Date.now() > end) throw new Error('A menu did not open or close.')
+    }
+
+    let html = document.documentElement.outerHTML
+    if (openMenu()) return html
+
+    for (const button of document.querySelectorAll<HTMLElement>(
+      '.board :is(.dropdown > button, .more:not(li + li *))',
+    )) {
+      button.click()
+      await until(openMenu)
+      const menu = openMenu() as Element
+      html += menu.outerHTML
+
+      if (menu instanceof HTMLDialogElement) menu.close()
+      else button.click()
+      await until(() => !menu.isConnected)
+    }
+    return html
+  })
+}
+
+function overflowingDialogFindings(page: Page): Promise<string[]> {
+  return page.evaluate(() =>
+    [...document.querySelectorAll('dialog[open]')]
+      .filter((dialog) => dialog.scrollWidth > dialog.clientWidth)
+      .map(() => 'has a dialog that scrolls sideways'),
+  )
+}
+
+/** The top of each page in Organize, by its address. */
+const tops = new Map<string, Top>()
+
+async function organizeTopFindings(page: Page, address: string): Promise<string[]> {
+  await page.setViewportSize(smallPhone)
+  await page.evaluate(async () => void (await document.fonts.ready))
+  const top = await measureTop(page)
+  await page.setViewportSize(zoomed)
+
+  tops.set(address, top)
+  return layoutFaultsOf(top).map((fault) => `has ${fault}`)
+}
+
+function expectSharedTops(): void {
+  const ofEvent = [...tops].filter(([address]) => /^\/organize\/(events\/(?!new)|import\?)/.test(address))
+
+  expect.soft(tops.size).toBeGreaterThan(35)
+  expect.soft([...new Set(tops.values().map(({ notices }) => notices))], 'heights of the notices').toHaveLength(1)
+  expect.soft([...new Set(ofEvent.map(([, { event }]) => event?.header))], 'headers').toEqual([expect.any(String)])
+}
+
+async function zoomedFindings(page: Page, address: string, except: string[]): Promise<string[]> {
+  const problems = [
+    ...(await sidewaysFindings(page)),
+    ...(await brokenWordFindings(page)),
+    ...(await axeFindings(page, ['target-size'], 'html', except)),
+    ...(await focusFindings(page, except)),
+  ]
+
+  // With spaced text in the test language, this one page needs a phone's width.
+  const needsPhone = address === paths.organize()
+  if (needsPhone) await page.setViewportSize(phone)
+  problems.push(...(await spacingFindings(page)))
+  if (needsPhone) await page.setViewportSize(zoomed)
+  return problems
+}
+
+/** Looks at every page as it first opens. */
+async function checkPages(page: Page, looker: Looker, known: Known): Promise<void> {
+  await dontWaitForScripts(page)
+  await page.setViewportSize(zoomed)
+  const repeatedPartsOf = trackRepeatedParts()
+  const visits = addressesFor(looker, known)
+  if (looker === 'organizer') visits.push({ address: paths.organizeImport(known.event.id), live: false })
+
+  for (const { address, live: isLive } of visits) {
+    const place = `${address} as ${looker}`
+    await checkPlace(place, async () => {
+      // A page repeats what was searched for.
+      const inGreek = address.replace(/(?<==)distributed(?:\+|%20)systems|(?<=%3A)now$/i, toGreek)
+      await openPage(page, { address: inGreek, live: isLive })
+
+      const problems = address.startsWith(paths.organize()) ? await organizeTopFindings(page, address) : []
+      problems.push(...(await zoomedFindings(page, address, await repeatedPartsOf(page))))
+      await findEnglish(place, await htmlWithMenus(page))
+      return problems
+    })
+  }
+  await page.close()
+}
+
+/** The address of each state that has been reached, by its name. */
+const addressOfState = new Map<string, string>()
+
+async function checkStates(page: Page, looker: Looker, states: State[]): Promise<void> {
+  await page.setViewportSize(phone)
+
+  for (const { name, go } of states.filter((state) => state.by.includes(looker) && !looksAsForMember(state, looker))) {
+    const place = `${name} as ${looker}`
+    await checkPlace(place, async () => {
+      await go(page)
+      await hydrated(page)
+      addressOfState.set(name, page.url())
+
+      const problems = [
+        ...(await sidewaysFindings(page)),
+        ...(await overflowingDialogFindings(page)),
+        ...(await brokenWordFindings(page)),
+      ]
+      const isModerating = looker === 'organizer' && page.url().endsWith('/board')
+      if (isModerating && (await shownLinesOf(page.locator('.board-name'))) > 2)
+        problems.push('has more than two lines in its header')
+      await findEnglish(place, await htmlWithMenus(page))
+      return problems
+    })
+  }
+}
+
+/** Reads the states whose layout a member's visit has shown, as they are served to this viewer. */
+async function checkServedStates(context: BrowserContext, looker: Looker, states: State[]): Promise<void> {
+  for (const { name } of states.filter((state) => looksAsForMember(state, looker))) {
+    const answer = await context.request.get(addressOfState.get(name) ?? name)
+    await expect(answer).toBeOK()
+    // Only scripts write the @ of the organizers' address.
+    await findEnglish(`${name} as ${looker}`, (await answer.text()).replaceAll(' (áťé) ', '@'))
+  }
+}
+
+test('after a switch of language, no page has English words, an error, or a fault in a narrow window', async ({
   browser,
 }) => {
   // About 200 pages, on cores that other tests share.
   test.slow()
-  // The schedule would put a calendar invite into the mailbox at any moment, perhaps still in English.
-  await haltTimedJobs(site)
-  const database = await site.database()
-  const db = new Client({ connectionString: database.url })
-  await db.connect()
-  try {
-    const [visitor, organizer] = [await openPhone(browser, 'visitor'), await openPhone(browser, 'organizer')]
-    const known = await knowSite(visitor.request)
-    const states = await createStates(browser, db)
-    const meeting = await aMeeting(db, 'Dialogs')
-    await aBoard(db, meeting.id, { phase: 'voting' })
-    await makeContentGreek(database.url)
-    // Tags no longer match their keys, and a switch of language updates the resources that notes name.
-    await db.query('ALTER TABLE "Resource" DISABLE TRIGGER tag_updates')
-    // Only now, since the server keeps a board in memory after a command.
-    states.push(...(await dialogStates(db, organizer, meeting)))
-    // In English first, to catch texts that are cached in the language of their first use.
-    for (const looker of everybody)
-      for (const { address } of addressesFor(looker, known))
-        await (looker === 'visitor' ? visitor : organizer).request.get(address)
-    await switchToTestLanguage(organizer)
-
-    const findings = new Findings()
-    const check = (page: Page, looker: Looker, some: State[]) => checkStates(page, looker, some, findings, db)
-    const withoutReload: State = { name: 'the saved settings', by: ['organizer'], go: hydrated }
-    await Promise.all([
-      check(organizer, 'organizer', [withoutReload, ...pageStates('organizer', known), ...states]),
-      check(await openPhone(browser, 'member'), 'member', [...pageStates('member', known), ...states]),
-      check(visitor, 'visitor', pageStates('visitor', known)).then(async () =>
-        check(await openPhone(browser, 'visitor'), 'visitor', states),
-      ),
-    ])
-    expect(findings.list()).toEqual([])
-  } finally {
-    await db.end()
-    await database.stop()
+  const tabs = {
+    visitor: await openTab(browser, 'visitor'),
+    member: await openTab(browser, 'member'),
+    organizer: await openTab(browser, 'organizer'),
   }
+  const known = await knowSite(tabs.visitor.request)
+  const states = await createStates(browser, site.url, db)
+  states.push({ name: 'the board before the event', by: ['organizer'], go: (page) => live(page, known.event.slug) })
+  const meeting = await aMeeting(db, 'Dialogs')
+  await aBoard(db, meeting.id, { phase: 'voting' })
+  await makeContentGreek(database.url)
+  // Only now, since the server keeps a board in memory after a command.
+  states.push(...(await dialogStates(db, tabs.organizer, meeting)))
+
+  // In English first, to catch texts that are cached in the language of their first use.
+  for (const looker of everybody)
+    for (const { address } of addressesFor(looker, known)) await tabs[looker].request.get(address)
+  // Tags no longer match their keys, and a switch of language updates the resources that notes name.
+  await db.query('ALTER TABLE "Resource" DISABLE TRIGGER tag_updates')
+  await switchToTestLanguage(tabs.organizer)
+  await checkStates(tabs.organizer, 'organizer', [{ name: 'the saved settings', by: ['organizer'], go: hydrated }])
+
+  await Promise.all(
+    everybody.map(async (looker) => {
+      await checkPages(await tabs[looker].context().newPage(), looker, known)
+      // The pages behind emails needed cookies, which a new visitor lacks.
+      if (looker === 'visitor') await tabs.visitor.context().clearCookies()
+      await checkStates(tabs[looker], looker, states)
+    }),
+  )
+  for (const looker of everybody) await checkServedStates(tabs[looker].context(), looker, states)
+  for (const tab of Object.values(tabs)) await tab.context().close()
+
+  expectSharedTops()
+  expect(findings.list()).toEqual([])
 })
 
+// This replaces the sample, so it comes last.
 test('a German browser starts a German site, whose guests load one catalog and can do without it', async ({
   browser,
 }) => {
+  await site.rows(`UPDATE "Site" SET "language" = 'en-US'`)
   const german = { baseURL: site.url, locale: 'de-DE', timezoneId: 'Europe/Berlin' }
   const page = await browser.newPage(german)
+  await expect.poll(async () => (await page.request.get(paths.home())).text()).toContain('<html lang="en-US"')
   await page.goto(paths.home())
   await page.getByRole('link', { name: 'Start your own community' }).first().click()
   await expect(page.locator('select[name=language] option:checked')).toHaveText(/^Deutsch/)

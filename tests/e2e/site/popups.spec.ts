@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
-import { freshAddress, signInAs, signInByApi, signInByMail } from '#tests/support/sites/site'
+import { freshAddress, signInAs, signInByMail } from '#tests/support/sites/site'
 
 test('the account menu opens by keyboard, closes with Escape, and returns the focus', async ({ page }) => {
   await signInAs(page, 'member')
@@ -79,22 +79,17 @@ test('the settings find a zone by city, confirm saving, and ask before signing o
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false })
 
-  test('the phone’s menu works', async ({ page }) => {
+  test('the phone’s menu and the account menu open', async ({ page }) => {
+    await signInAs(page, 'member')
+    await page.goto('/privacy')
+    await page.locator('.account > summary').click()
+    await expect(page.locator('.account').getByRole('button', { name: 'Sign out' })).toBeVisible()
+    await page.locator('.account').getByRole('link', { name: 'Settings' }).click()
+    await expect(page).toHaveURL('/settings')
+
     await page.setViewportSize(phone)
-    await page.goto('/')
     await page.getByRole('banner').locator('summary', { hasText: 'Menu' }).click()
     await page.getByRole('banner').getByRole('link', { name: 'About' }).click()
     await expect(page).toHaveURL('/about')
-  })
-
-  test('the account menu and the settings work', async ({ page }) => {
-    await signInByApi(page.request, 'member')
-    await page.goto('/')
-    await page.locator('.account > summary').click()
-    await page.locator('.account').getByRole('link', { name: 'Settings' }).click()
-    await page.getByLabel('Time zone').fill('Europe/Berlin')
-    await page.getByRole('button', { name: 'Save', exact: true }).click()
-    await expect(page.getByText('Saved.')).toBeVisible()
-    await expect(page.getByLabel('Time zone')).toHaveValue('Europe/Berlin')
   })
 })

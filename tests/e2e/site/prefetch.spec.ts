@@ -37,40 +37,33 @@ async function countRequestsOfClick(link: Locator): Promise<number> {
 }
 
 const menuLink = (page: Page, name: string) => page.getByRole('banner').getByRole('link', { name, exact: true })
-const sendChange = (page: Page) =>
-  page.evaluate(async (path) => void (await fetch(path, { method: 'POST' })), paths.api.theme())
+const heading = (page: Page) => page.getByRole('heading', { level: 1 })
 
-for (const event of ['hover', 'focus', 'touch'] as const)
-  test(`after ${event}, a click needs no request for its page`, async ({ page }) => {
-    await page.goto(paths.about())
-    const link = menuLink(page, 'Notes')
-    const act = { hover: () => link.hover(), focus: () => link.focus(), touch: () => link.dispatchEvent('touchstart') }
+test('after hover, focus or touch, a click needs no request, and each visit gets a page of its own', async ({
+  page,
+}) => {
+  await page.goto(paths.about())
+  const requests = recordRequests(page)
+  const visits: [name: string, approach: (link: Locator) => Promise<void>][] = [
+    ['Notes', (link) => link.hover()],
+    ['Events', (link) => link.focus()],
+    ['Notes', (link) => link.dispatchEvent('touchstart')],
+    ['Events', (link) => link.hover()],
+  ]
 
-    await prefetch(link, act[event])
+  for (const [name, approach] of visits) {
+    const link = menuLink(page, name)
+    await page.evaluate(() => performance.clearResourceTimings())
+    await prefetch(link, () => approach(link))
+
     expect(await countRequestsOfClick(link)).toBe(0)
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Notes')
-  })
-
-test('a prefetched page is not shown after 30 seconds', async ({ page }) => {
-  await page.goto(paths.about())
-  const link = menuLink(page, 'Notes')
-  await prefetch(link, () => link.focus())
-
-  await page.clock.setSystemTime(Date.now() + 31_000)
-  const asked = page.waitForRequest(asksFor(paths.allNotes()))
-  await page.keyboard.press('Enter')
-  await asked
+    await expect(heading(page)).toHaveText(name)
+    await expect(page).toHaveTitle(new RegExp(`^${name}`))
+  }
+  expect(requests.filter((request) => request.isNavigationRequest())).toEqual([])
 })
 
-test('a change by fetch discards a prefetched page', async ({ page }) => {
-  await page.goto(paths.about())
-  await prefetch(menuLink(page, 'Notes'))
-
-  await sendChange(page)
-  expect(await countRequestsOfClick(menuLink(page, 'Notes'))).toBe(1)
-})
-
-test('a form in another tab discards it', async ({ page, context }) => {
+test('a form in another tab discards a prefetched page', async ({ page, context }) => {
   const event = await aMeeting('A form after a prefetch')
   const other = await context.newPage()
   await other.goto(paths.event(event.slug))
@@ -89,50 +82,39 @@ test('a form in another tab discards it', async ({ page, context }) => {
   expect(await countRequestsOfClick(menuLink(page, 'Notes'))).toBe(1)
 })
 
-test('a click before the prefetch has arrived asks for nothing more', async ({ page }) => {
+test('a click shows its page, whatever becomes of the prefetch', async ({ page }) => {
   await page.goto(paths.about())
-  const requests = recordRequests(page)
-  const clicked = Promise.withResolvers<void>()
-  await page.route('**/notes?_rsc*', (route) => clicked.promise.then(() => route.continue()))
 
-  await menuLink(page, 'Notes').click()
-  clicked.resolve()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Notes')
-  expect(requests.filter(asksFor(paths.allNotes()))).toHaveLength(1)
-})
+  await test.step('if it arrives after the click, nothing more is asked for', async () => {
+    const requests = recordRequests(page)
+    const clicked = Promise.withResolvers<void>()
+    await page.route('**/notes?_rsc*', (route) => clicked.promise.then(() => route.continue()))
 
-test('a click shows its page if the prefetch fails afterward', async ({ page }) => {
-  await page.goto(paths.about())
-  const clicked = Promise.withResolvers<void>()
-  await page.route('**/notes?_rsc', (route) => clicked.promise.then(() => route.abort()))
+    await menuLink(page, 'Notes').click()
+    clicked.resolve()
+    await expect(heading(page)).toHaveText('Notes')
+    expect(requests.filter(asksFor(paths.allNotes()))).toHaveLength(1)
+  })
 
-  await menuLink(page, 'Notes').click()
-  clicked.resolve()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Notes')
-})
+  await test.step('if it fails after the click, the page comes all the same', async () => {
+    const clicked = Promise.withResolvers<void>()
+    await page.route('**/events?_rsc', (route) => clicked.promise.then(() => route.abort()))
 
-test('a click that gets the outage page loads its address as a whole page', async ({ page }) => {
-  await page.goto(paths.about())
-  await page.route('**/notes?_rsc*', (route) =>
-    route.fulfill({ status: 503, contentType: 'text/html; charset=utf-8', body: outagePage('') }),
-  )
-  const requests = recordRequests(page)
+    await menuLink(page, 'Events').click()
+    clicked.resolve()
+    await expect(heading(page)).toHaveText('Events')
+  })
 
-  await menuLink(page, 'Notes').click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Notes')
-  expect(requests.filter((request) => request.isNavigationRequest()).map(pathOf)).toEqual([paths.allNotes()])
-})
+  await test.step('if it gets the outage page, the address is loaded as a whole page', async () => {
+    await page.route('**/notes?_rsc*', (route) =>
+      route.fulfill({ status: 503, contentType: 'text/html; charset=utf-8', body: outagePage('') }),
+    )
+    const requests = recordRequests(page)
 
-test('each visit gets a page of its own, without a full load', async ({ page }) => {
-  await page.goto(paths.about())
-  const requests = recordRequests(page)
-
-  for (const name of ['Notes', 'Library', 'Notes', 'Library']) {
-    await prefetch(menuLink(page, name))
-    expect(await countRequestsOfClick(menuLink(page, name))).toBe(0)
-    await expect(page).toHaveTitle(new RegExp(`^${name}`))
-  }
-  expect(requests.filter((request) => request.isNavigationRequest())).toEqual([])
+    await menuLink(page, 'Notes').click()
+    await expect(heading(page)).toHaveText('Notes')
+    expect(requests.filter((request) => request.isNavigationRequest()).map(pathOf)).toEqual([paths.allNotes()])
+  })
 })
 
 const boardLink = (page: Page) => page.getByRole('link', { name: 'Propose a topic' }).first()

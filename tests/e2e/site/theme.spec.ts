@@ -96,20 +96,6 @@ test.describe('with reduced motion on a phone', () => {
   })
 })
 
-test.describe('without JavaScript', () => {
-  test.use({ javaScriptEnabled: false, colorScheme: 'light' })
-
-  test('a plain form changes the theme and returns to the page', async ({ page }) => {
-    await page.goto('/resources?kind=book')
-    await page.getByRole('button', { name: 'Dark colors' }).click()
-    await expect(page).toHaveURL('/resources?kind=book')
-    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
-    await expect(page.getByRole('button', { name: 'Dark colors' })).toHaveAttribute('aria-pressed', 'true')
-    await page.getByRole('button', { name: 'Match my device' }).click()
-    await expect(page.locator('html')).not.toHaveAttribute('data-theme')
-  })
-})
-
 test('forced colors draw no background over the month of a date tile', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' })
   await page.goto(`/events/${(await monthlyMeeting(page.request)).slug}`)

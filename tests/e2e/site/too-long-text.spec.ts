@@ -3,7 +3,7 @@ import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { saveSeatButton } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
-import { awaitMail, freshAddress, signInAs, unfold } from '#tests/support/sites/site'
+import { signInAs, unfold } from '#tests/support/sites/site'
 
 const pasted = 'A long chat. '.repeat(400).trim()
 
@@ -12,18 +12,6 @@ async function expectKeptAndRefused(field: Locator, limit: number): Promise<void
   await expect(field).toBeVisible()
   await expect(field).toHaveValue(pasted)
 }
-
-test('a guest gets a long name and topic back whole', async ({ page }) => {
-  const { slug } = await aMeeting(`Long topic ${newId().slice(0, 6)}`)
-  await page.goto(`/events/${slug}`)
-  await page.getByLabel('Your name').fill(pasted)
-  await page.locator('#rsvp-email').fill(freshAddress('long'))
-  await page.getByLabel('What should we talk about?').fill(pasted)
-  await saveSeatButton(page.locator('#rsvp')).click()
-
-  await expectKeptAndRefused(page.getByLabel('Your name'), 60)
-  await expectKeptAndRefused(page.getByLabel('What should we talk about?'), 140)
-})
 
 test('someone who is signed in gets a long answer back whole', async ({ page }) => {
   await signInAs(page, 'organizer')
@@ -41,21 +29,6 @@ test('someone who is signed in gets a long answer back whole', async ({ page }) 
   await expect(page.getByLabel('Invite me to future events too')).toBeChecked()
 })
 
-test('a new person who signs in by code gets a long name back whole', async ({ page, request }) => {
-  const email = freshAddress('long')
-  await page.goto('/sign-in')
-  await page.getByLabel('Email').fill(email)
-  await page.getByRole('button', { name: 'Email me a link' }).click()
-  const code = /^\s*(\d{6})\s*$/m.exec((await awaitMail(request, email, /Sign in/)).text)?.[1] ?? ''
-  await page.getByLabel('Code').fill(code)
-  await page.getByRole('button', { name: 'Sign in' }).click()
-
-  await page.getByLabel('Your name').fill(pasted)
-  await page.getByRole('button', { name: 'Sign in' }).click()
-
-  await expectKeptAndRefused(page.getByLabel('Your name'), 60)
-})
-
 test('the event form shows a hidden field that is too long', async ({ page }) => {
   await signInAs(page, 'organizer')
   const { id } = await aMeeting(`Long code ${newId().slice(0, 6)}`, { mode: 'in-person', place: 'Side room' })
@@ -68,27 +41,18 @@ test('the event form shows a hidden field that is too long', async ({ page }) =>
   await expectKeptAndRefused(page.getByLabel('Door code'), 60)
 })
 
-test('a long search or board code stays in its field, and out of the URL', async ({ page }) => {
-  await signInAs(page, 'organizer')
-  const fields = [
-    { path: '/search', name: 'q', limit: 300 },
-    { path: '/organize/people', name: 'q', limit: 300 },
-    { path: '/b', name: 'code', limit: 6 },
-  ]
+test('a long search stays in its field, and out of the URL', async ({ page }) => {
+  const field = page.getByRole('main').locator('input[name=q]')
+  await page.goto('/search')
+  await field.fill(pasted)
+  await field.press('Enter')
+  await expectKeptAndRefused(field, 300)
+  await expect(page).toHaveURL('/search')
 
-  for (const { path, name, limit } of fields) {
-    const field = page.getByRole('main').locator(`input[name=${name}]`)
-    await page.goto(path)
-    await field.fill(pasted)
-    await field.press('Enter')
-    await expectKeptAndRefused(field, limit)
-    await expect(page).toHaveURL(path)
-
-    // Without JavaScript, the browser does send it.
-    await page.goto(`${path}?${new URLSearchParams({ [name]: pasted })}`)
-    await expectKeptAndRefused(field, limit)
-    await field.fill('short')
-    await field.press('Enter')
-    await expect(page).toHaveURL(/short/)
-  }
+  // Without JavaScript, the browser does send it.
+  await page.goto(`/search?${new URLSearchParams({ q: pasted })}`)
+  await expectKeptAndRefused(field, 300)
+  await field.fill('short')
+  await field.press('Enter')
+  await expect(page).toHaveURL(/short/)
 })

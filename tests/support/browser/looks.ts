@@ -30,7 +30,8 @@ export async function axeFindings(
   // A page's first text can be visible while the rest is still on its way.
   await page.waitForLoadState()
   // When Next changes the page without a load, the new title can come after the new content.
-  await page.waitForFunction(() => document.title !== '' || !document.querySelector('next-route-announcer'))
+  if ((await page.title()) === '')
+    await page.waitForFunction(() => document.title !== '' || !document.querySelector('next-route-announcer'))
   await bringAxe(page)
   const runOnly = rules ? { type: 'rule' as const, values: rules } : { type: 'tag' as const, values: wcag }
   return page.evaluate(
@@ -53,6 +54,13 @@ export async function axeFindings(
       options: { runOnly, resultTypes: ['violations' as const], selectors: false },
     },
   )
+}
+
+const headerAndFooter = ['.site-header', '.site-footer']
+
+/** What axe finds outside the header and the footer, which a form or a press doesn't change. */
+export function contentFindings(page: Page): Promise<string[]> {
+  return axeFindings(page, undefined, 'html', headerAndFooter)
 }
 
 /**
@@ -96,15 +104,27 @@ export async function focusFindings(page: Page, except: readonly string[] = []):
  * The HTML of the header and the footer by selector. They are the same on many pages, so looking at them once is enough.
  * Empty if something of the page's own floats, which may cover them.
  */
-export async function sharedParts(page: Page): Promise<[selector: string, html: string][]> {
-  return page.evaluate(() => {
+async function sharedParts(page: Page): Promise<[selector: string, html: string][]> {
+  return page.evaluate((selectors) => {
     const own = [...document.querySelectorAll('main, main *')]
     if (own.some((element) => getComputedStyle(element).position === 'fixed')) return []
-    return ['.site-header', '.site-footer'].flatMap((selector): [string, string][] => {
+    return selectors.flatMap((selector): [string, string][] => {
       const part = document.querySelector(selector)
       return part ? [[selector, part.outerHTML]] : []
     })
-  })
+  }, headerAndFooter)
+}
+
+/** Returns a function that gives the selectors of a page's header and footer, if an earlier page had the same. */
+export function trackRepeatedParts(): (page: Page) => Promise<string[]> {
+  const seen = new Set<string>()
+
+  return async (page) => {
+    const parts = await sharedParts(page)
+    const repeated = parts.filter(([, html]) => seen.has(html)).map(([selector]) => selector)
+    for (const [, html] of parts) seen.add(html)
+    return repeated
+  }
 }
 
 /** Issues with increased text spacing (WCAG 1.4.12): the page scrolls sideways, or a button or link is cut off. */
@@ -182,8 +202,8 @@ export async function sidewaysFindings(page: Page): Promise<string[]> {
 
 /** The words on buttons and in menus that are broken over two lines, because their box is too narrow. */
 export function brokenWordFindings(page: Page): Promise<string[]> {
-  return page.locator('.button, nav a, th').evaluateAll((controls) =>
-    controls.flatMap((control) => {
+  return page.evaluate(() =>
+    [...document.querySelectorAll('.button, nav a, th')].flatMap((control) => {
       const broken: string[] = []
       const texts = document.createTreeWalker(control, NodeFilter.SHOW_TEXT)
       for (let text = texts.nextNode(); text; text = texts.nextNode())
