@@ -1,17 +1,27 @@
 import { expect, type Page } from '@playwright/test'
-import { secondThursdayOf, startMonthlyCommunity } from '#tests/e2e/evening/community'
+import { type BoardByApi, type EventAddress, eventCalled, post, rsvp } from '#tests/e2e/evening/by-api'
+import { secondThursdayOf, startCommunity } from '#tests/e2e/evening/community'
 import { expectInSight, expectToSee, expectWholeInHeader, keepScreen, tap, typeInto } from '#tests/e2e/evening/in-sight'
 import { pressInMail } from '#tests/e2e/evening/mailbox'
-import { button, expectToRead, type Guest, press, propose, untilSaved } from '#tests/e2e/evening/people'
-import { test, tonight } from '#tests/e2e/evening/setup'
+import {
+  button,
+  expectToRead,
+  press,
+  propose,
+  type Someone,
+  untilSaved,
+  type WithPhone,
+} from '#tests/e2e/evening/people'
+import { type Evening, test, tonight } from '#tests/e2e/evening/setup'
 import { Tally } from '#tests/e2e/evening/tally'
 import { answerField, bottomBar, chooseInMore, choosePhase } from '#tests/e2e/support/board-page'
-import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
+import { expectDraft } from '#tests/e2e/support/notes-draft'
 import { guestWords } from '#tests/support/browser/guest'
 import type { Clock } from '#tests/support/sites/clock'
 
 // Nine people at a café table, with eight phones and no wall. `tap` and `expectToSee` never scroll; `press` may.
 
+const series = 'Distributed Systems Chat'
 const skew = 'Clock skew war stories'
 const mesh = 'Do we need a service mesh at 20 services?'
 const backpressure = 'Backpressure when Kafka consumers fall behind'
@@ -22,44 +32,48 @@ const lateTakeaway = 'Trust no clock that you did not set.'
 const regretted = 'Ours are all wrong.'
 const lastReminder = /Starting soon.*#2/
 
-const tally = new Tally<Guest>()
+const tally = new Tally<{ name: string; phone?: Page }>()
 /** From Organize to the published notes, without her own votes and notes. */
 const moderatorsTaps: string[] = []
+let evening: Evening
 let clock: Clock
+let event: EventAddress
 /** What the QR code says. */
-let scanned: string
+let scanned: URL
 /** Organizes and moderates. */
-let olga: Guest
+let olga: WithPhone
 /** Comes by her last reminder, and takes the notes. */
-let ana: Guest
+let ana: WithPhone
 /** His phone is locked for most of the vote. */
-let ben: Guest
+let ben: Someone
 /** Is offline until the vote is over. */
-let chen: Guest
+let chen: WithPhone
 /** Has her seat in the browser of her mail app, and scans the code with her main one. */
-let dana: Guest
+let dana: WithPhone
 let danasMailApp: Page
-/** These two walk in. */
-let eli: Guest
-let fay: Guest
+/** These two walk in. Eli's screen matters only in the closing round. */
+let eli: WithPhone
+let fay: WithPhone
 /** Votes on paper, and never uses his phone. */
-let gus: Guest
+const gus = { name: 'Gus' }
 /** Opens the board by her last reminder, puts her phone away, and listens. */
-let hana: Guest
+let hana: WithPhone
+let bensBoard: BoardByApi
+let elisBoard: BoardByApi
 
-test.beforeEach(async ({ evening }) => {
+test.beforeEach(async ({ evening: started }) => {
+  evening = started
   clock = evening.clock
 
-  const called = evening.aGuest
-  olga = await called('Olga')
-  ana = await called('Ana')
-  ben = await called('Ben')
-  chen = await called('Chen')
-  dana = await called('Dana')
-  eli = await called('Eli')
-  fay = await called('Fay')
-  gus = await called('Gus')
-  hana = await called('Hana')
+  const { withPhone } = evening
+  olga = await withPhone('Olga')
+  ana = await withPhone('Ana')
+  ben = await evening.withoutScreen('Ben')
+  chen = await withPhone('Chen')
+  dana = await withPhone('Dana')
+  eli = await withPhone('Eli')
+  fay = await withPhone('Fay')
+  hana = await withPhone('Hana')
   danasMailApp = await evening.aPhone()
 })
 
@@ -69,8 +83,9 @@ test('an evening in a café has every number right, and each step in sight on a 
   await test.step('five guests save seats', saveSeats)
   await test.step('Dana brings up a left-over topic and votes, in her mail app', voteAhead)
   await test.step('four guests come by their last reminder', comeByReminder)
-  await test.step('Olga shows the code, and two people walk in', walkIn)
+  await test.step('Olga shows the code', showCode)
   await test.step('Dana scans the code, and finds her own seat', findOwnSeat)
+  await test.step('two people walk in', walkIn)
   await test.step('voting waits for two locked phones and an offline one', voteWithoutThree)
   await test.step('Gus votes on paper', voteOnPaper)
   await test.step('the discussion starts, and Chen’s vote is too late', startDiscussion)
@@ -87,16 +102,20 @@ test('an evening in a café has every number right, and each step in sight on a 
 
 async function meetInJanuary() {
   const { phone } = olga
-  await startMonthlyCommunity(olga, phone, {
-    title: 'Distributed Systems Chat #1',
-    format: 'In person',
-    where: { Place: 'Corner Coffee, 201 Main St, Springfield' },
+  await startCommunity(evening.site, olga)
+  await post(olga.api, '/api/series', {
+    ...{ title: `${series} #1`, mode: 'in-person', place: 'Corner Coffee, 201 Main St, Springfield' },
+    ...{ repeat: 'second', weekday: 'TH', from: secondThursdayOf('01'), ahead: 3, publishes: true },
+    ...{ startTime: '18:00', endTime: '19:00', timeZone: 'UTC' },
   })
+  const january = evening.boardByApi(olga, (await eventCalled(`${series} #1`, olga)).id)
+  event = await eventCalled(`${series} #2`, olga)
 
-  await clock.startDay(new Date(`${secondThursdayOf('01')}T18:30Z`))
+  await clock.jumpTo(new Date(`${secondThursdayOf('01')}T18:30Z`))
   await phone.goto('/')
   await press(phone, 'Join the board')
-  for (const topic of [skew, mesh]) await untilSaved(phone, () => propose(phone, topic))
+  for (const title of [skew, mesh]) await january.send({ type: 'propose', title })
+  await expect(phone.getByRole('heading', { name: mesh })).toBeVisible()
   await choosePhase(phone, 'Closing round…')
   await untilSaved(phone, () => press(phone, 'Start closing round'))
   await expectToRead(phone, '2 topics are carried over')
@@ -104,24 +123,21 @@ async function meetInJanuary() {
 }
 
 async function saveSeats() {
-  await clock.startDay(new Date(+tonight('12:00') - 3 * 86_400_000))
+  await clock.jumpTo(new Date(+tonight('12:00') - 3 * 86_400_000))
+  for (const guest of [ana, ben, chen, hana]) await rsvp(guest, event, 'in-person')
 
-  for (const guest of [ana, ben, chen, dana, hana]) {
-    const device = guest === dana ? danasMailApp : guest.phone
-    await device.goto('/')
-    await press(device, /^Save (a|my) seat/)
+  await danasMailApp.goto('/')
+  await press(danasMailApp, /^Save (a|my) seat/)
+  const form = danasMailApp.locator('#rsvp')
+  await form.getByLabel('Your name').fill(dana.name)
+  await form.getByLabel('Email', { exact: true }).fill(dana.email)
+  await press(form, guestWords.saveSeat)
 
-    const form = device.locator('#rsvp')
-    await form.getByLabel('Your name').fill(guest.name)
-    await form.getByLabel('Email', { exact: true }).fill(guest.email)
-    await press(form, guestWords.saveSeat)
-
-    await pressInMail(device, await guest.mail(/Confirm your RSVP/), /confirm/i)
-    await keepScreen(device, '01 guest confirms')
-    await tap(device, /^Confirm/)
-    await expectToSee(device, guestWords.seatSaved)
-    tally.seats.add(guest)
-  }
+  await pressInMail(danasMailApp, await dana.mail(/Confirm your RSVP/), /confirm/i)
+  await keepScreen(danasMailApp, '01 guest confirms')
+  await tap(danasMailApp, /^Confirm/)
+  await expectToSee(danasMailApp, guestWords.seatSaved)
+  for (const guest of withSeats()) tally.seats.add(guest)
 }
 
 async function voteAhead() {
@@ -138,11 +154,11 @@ async function voteAhead() {
 }
 
 async function comeByReminder() {
-  await clock.startDay(tonight('17:05'))
-  for (const guest of tally.seats) await guest.mail(lastReminder)
+  await clock.jumpTo(tonight('17:05'))
+  for (const guest of withSeats()) await guest.mail(lastReminder)
   await clock.skipTo(tonight('17:55'))
 
-  for (const guest of [ana, ben, chen, hana]) {
+  for (const guest of [ana, chen, hana]) {
     await pressInMail(guest.phone, await guest.mail(lastReminder), /board/)
     await expect(guest.phone).toHaveURL(/\/board$/)
     await expect(guest.phone.getByLabel('Your name')).toBeHidden()
@@ -150,13 +166,18 @@ async function comeByReminder() {
     tally.arrive(guest)
   }
 
+  bensBoard = evening.boardByApi(ben, event.id)
+  await bensBoard.join()
+  await bensBoard.connect()
+  tally.arrive(ben)
+
   await keepScreen(ana.phone, '03 guest arrives')
   await untilSaved(ana.phone, () => propose(ana.phone, backpressure))
-  await untilSaved(ben.phone, () => propose(ben.phone, failover))
+  await bensBoard.send({ type: 'propose', title: failover })
   await untilSaved(chen.phone, () => press(chen.phone, `Bring up ${mesh}`))
 }
 
-async function walkIn() {
+async function showCode() {
   await olga.phone.goto('/organize')
   await keepScreen(olga.phone, '04 moderator in Organize')
   await moderatorTaps(/^(Open|Join) the board/)
@@ -171,23 +192,13 @@ async function walkIn() {
   await expectInSight(share.getByRole('img', { name: /^QR code/ }))
   await expect(share.locator('.dialog-body > :first-child').getByRole('img', { name: /^QR code/ })).toBeVisible()
   await keepScreen(olga.phone, '06 moderator shares')
-  const { pathname, hash } = new URL((await share.locator('.invite-address').getAttribute('href')) ?? '')
-  scanned = pathname + hash
+  scanned = new URL((await share.locator('.invite-address').getAttribute('href')) ?? '')
   await moderatorTaps('Close')
-
-  for (const guest of [eli, fay]) {
-    await guest.phone.goto(scanned)
-    await typeInto(guest.phone.getByLabel('Your name'), guest.name)
-    await keepScreen(guest.phone, '07 walk-in gives a name')
-    await tap(guest.phone, guestWords.join)
-    tally.arrive(guest)
-    await tally.expectOnPage(guest, guest.phone, 'here', 'votesLeft')
-  }
 }
 
 async function findOwnSeat() {
   const { phone } = dana
-  await phone.goto(scanned)
+  await scanCode(phone)
   await press(phone, `Vote for ${failover}`)
 
   const sheet = phone.getByRole('dialog')
@@ -210,14 +221,28 @@ async function findOwnSeat() {
   await tally.expectOnPage(dana, phone, 'here', 'votesLeft')
 }
 
+async function walkIn() {
+  elisBoard = evening.boardByApi(eli, event.id)
+  await elisBoard.join({ code: scanned.hash.slice(1) })
+  await elisBoard.connect()
+  tally.arrive(eli)
+
+  await scanCode(fay.phone)
+  await typeInto(fay.phone.getByLabel('Your name'), fay.name)
+  await keepScreen(fay.phone, '10a walk-in gives a name')
+  await tap(fay.phone, guestWords.join)
+  tally.arrive(fay)
+  await tally.expectOnPage(fay, fay.phone, 'here', 'votesLeft')
+}
+
 async function voteWithoutThree() {
   await clock.skipTo(tonight('18:06'))
   await untilSaved(olga.phone, () => moderatorTaps('Start voting'))
   await expectWholeInHeader(olga.phone, 'You started voting')
   await expectWholeInHeader(chen.phone, /Voting.*Event ends in 5\d min/)
 
-  await lock(ben)
-  await lock(hana)
+  await lock(ben, () => bensBoard.disconnect())
+  await lock(hana, () => hana.phone.goto('about:blank'))
   await chen.phone.context().setOffline(true)
   await press(chen.phone, `Vote for ${mesh}`)
   await expectWholeInHeader(chen.phone, 'Offline: 1 change waiting')
@@ -228,15 +253,15 @@ async function voteWithoutThree() {
   await vote(dana, backpressure)
   await vote(ana, backpressure, failover, skew)
   await vote(olga, backpressure, failover, mesh)
-  await vote(eli, backpressure, failover, mesh)
+  await voteByApi(eli, elisBoard, backpressure, failover, mesh)
   await vote(fay, backpressure, skew, mesh)
   await tally.expectOnPage(olga, olga.phone, 'here', 'doneVoting')
   await expectToSee(olga.phone, '5 of 8 done')
   await keepScreen(olga.phone, '12 moderator waits for three')
   await keepScreen(fay.phone, '13 walk-in has voted')
 
-  await unlock(ben)
-  await vote(ben, backpressure, failover, skew)
+  await unlock(ben, () => bensBoard.connect())
+  await voteByApi(ben, bensBoard, backpressure, failover, skew)
   await expectToSee(olga.phone, '6 of 8 done')
 }
 
@@ -260,7 +285,7 @@ async function voteOnPaper() {
 async function startDiscussion() {
   await clock.stopAt(tonight('18:35'))
   await moderatorTaps('Start the discussion')
-  for (const { phone } of tally.here) await expectOnStage(phone, backpressure)
+  for (const phone of openBoards()) await expectOnStage(phone, backpressure)
   await keepScreen(olga.phone, '16 moderator has started')
 
   await chen.phone.context().setOffline(false)
@@ -269,7 +294,7 @@ async function startDiscussion() {
   tally.withoutConnection.delete(chen)
   tally.here.add(chen)
   await tap(chen.phone, 'OK')
-  for (const { phone } of tally.here) await tally.expectVotesOnPage(phone)
+  for (const phone of openBoards()) await tally.expectVotesOnPage(phone)
 }
 
 async function takeNotes() {
@@ -297,31 +322,33 @@ async function takeNotes() {
 }
 
 async function voteWithThumbs() {
-  await lock(ben)
+  await lock(ben, () => bensBoard.disconnect())
 
   // After a skip, the site sets its timer again only when the board changes.
   await clock.stopAt(tonight('18:43:59'))
-  await untilSaved(eli.phone, () => tap(eli.phone, 'Raise hand'))
+  await untilSaved(dana.phone, () => tap(dana.phone, 'Raise hand'))
   await clock.stopAt(tonight('18:44'))
 
-  for (const guest of [ana, chen, dana, eli, fay]) {
+  for (const guest of [ana, chen, dana, fay]) {
     await untilSaved(guest.phone, () => tap(guest.phone, 'Thumb up: more time'))
     tally.thumbs.set(guest, 'up')
   }
+  await elisBoard.showThumb('up')
+  tally.thumbs.set(eli, 'up')
   await expectToSee(olga.phone, '5 of 8 voted')
   await keepScreen(olga.phone, '21 moderator sees the thumbs')
   await keepScreen(fay.phone, '22 walk-in shows a thumb')
   await expect(button(olga.phone, 'Closing round')).toBeHidden()
   // The announcement for screen readers may still contain the question.
-  for (const { phone } of tally.here) await expect(phone.getByText(question, { exact: true })).toBeHidden()
+  for (const phone of openBoards()) await expect(phone.getByText(question, { exact: true })).toBeHidden()
   await moderatorTaps('Add 3 min')
-  await unlock(ben)
+  await unlock(ben, () => bensBoard.connect())
 }
 
 async function answerWithTakeaway() {
   await clock.stopAt(tonight('18:46'))
   await untilSaved(olga.phone, () => moderatorTaps('Next topic'))
-  for (const { phone } of tally.here) {
+  for (const phone of openBoards()) {
     await expect(phone.locator('.takeaway-note')).toContainText(failover)
     await expectToSee(phone, question)
   }
@@ -332,7 +359,7 @@ async function answerWithTakeaway() {
   await keepScreen(ana.phone, '22b guest answers')
   await untilSaved(ana.phone, () => tap(ana.phone, 'Add'))
 
-  for (const { phone } of tally.here) await expectToSee(phone, takeaway)
+  for (const phone of openBoards()) await expectToSee(phone, takeaway)
 }
 
 async function startClosingRound() {
@@ -348,19 +375,30 @@ async function startClosingRound() {
 }
 
 async function closeTheHour() {
-  await unlock(hana)
+  await unlock(hana, () => hana.phone.goBack())
+  await scanCode(eli.phone)
+
+  // Ana's and Ben's screens would show what Chen's does.
+  await ana.phone.goto('about:blank')
+  const anasBoard = evening.boardByApi(ana, event.id)
+  await anasBoard.connect()
+  for (const board of [anasBoard, bensBoard]) {
+    await board.send({ type: 'set-takeaway', text: 'Measure first.' })
+    await board.send({ type: 'rate', value: 4 })
+  }
+  for (const guest of [ana, ben]) tally.ratings.set(guest, 4)
 
   // Fay finds the field for her address before she has a takeaway.
   await tap(fay.phone, 'Email me the notes')
   await fay.phone.getByLabel('Your email address').fill(fay.email)
   await fay.phone.evaluate(() => scrollTo(0, 0))
 
-  for (const [at, guest] of [ana, ben, chen, dana, hana, fay, eli].entries()) {
+  for (const guest of [chen, dana, hana, fay, eli]) {
     const { phone } = guest
     await expectWholeInHeader(phone, 'Closing round')
     await expectToSee(phone, 'Was the hour worth your time?')
     await keepScreen(phone, `25 ${guest === eli ? 'walk-in' : 'guest'} in the closing round`)
-    await typeInto(phone.getByRole('textbox', { name: 'What’s your takeaway?' }), `Measure first, said number ${at}.`)
+    await typeInto(phone.getByRole('textbox', { name: 'What’s your takeaway?' }), `Measure first, said ${guest.name}.`)
     await untilSaved(phone, () => tap(phone, 'Add'))
 
     const four = phone.getByRole('radio', { name: '4 of 5' })
@@ -400,7 +438,7 @@ async function answerForLastTopic() {
   await typeInto(phone.getByPlaceholder('Add your own'), regretted)
   await untilSaved(phone, () => tap(phone, 'Add'))
   await tap(phone, 'Skip')
-  await expectDraft(olga.phone, await eventIdOf(olga.phone)).toContain(regretted)
+  await expectDraft(olga.phone, event.id).toContain(regretted)
   await chooseInMore(phone, regretted, /^Remove/)
   await untilSaved(phone, () => tap(phone, 'Remove note'))
 }
@@ -410,10 +448,10 @@ async function publishNotes() {
   await expect(phone.getByText(/^\d+ topics? · \d+ minutes?$/)).toBeVisible()
   await tally.expectOnPage(olga, phone)
   await olga.mail(/^Draft of the notes.*#2/)
-  await expectDraft(phone, await eventIdOf(phone)).toContain(`said number ${tally.ratings.size - 1}`)
-  await expectDraft(phone, await eventIdOf(phone)).not.toContain(regretted)
-  await expectDraft(phone, await eventIdOf(phone)).toContain(`### Takeaways\n\n- ${takeaway}`)
-  await expectDraft(phone, await eventIdOf(phone)).toContain(`### Takeaways\n\n- ${lateTakeaway}`)
+  await expectDraft(phone, event.id).toContain(`said ${eli.name}`)
+  await expectDraft(phone, event.id).not.toContain(regretted)
+  await expectDraft(phone, event.id).toContain(`### Takeaways\n\n- ${takeaway}`)
+  await expectDraft(phone, event.id).toContain(`### Takeaways\n\n- ${lateTakeaway}`)
   await moderatorTaps('Review the notes')
   await phone.getByLabel('Everyone on the web').check()
   moderatorsTaps.push('Everyone on the web')
@@ -440,7 +478,7 @@ async function publishNotes() {
     await keepScreen(phone, `32 moderator in ${name}`)
   }
 
-  for (const guest of tally.seats) {
+  for (const guest of withSeats()) {
     const thanks = await guest.mail(/^Thanks for coming/)
     tally.expectInMail(guest, thanks)
     expect(thanks.text).toContain('Thanks for your rating.')
@@ -453,7 +491,7 @@ async function moderatorTaps(name: string | RegExp) {
   moderatorsTaps.push(String(name))
 }
 
-async function vote(guest: Guest, ...topics: string[]) {
+async function vote(guest: WithPhone, ...topics: string[]) {
   for (const topic of topics) {
     await untilSaved(guest.phone, () => press(guest.phone, `Vote for ${topic}`))
     tally.vote(guest, topic)
@@ -461,17 +499,37 @@ async function vote(guest: Guest, ...topics: string[]) {
   await expectToSee(guest.phone, /^No votes left$/)
 }
 
+async function voteByApi(guest: Someone, board: BoardByApi, ...topics: string[]) {
+  for (const topic of topics) {
+    await board.vote(topic)
+    tally.vote(guest, topic)
+  }
+  await board.send({ type: 'set-done', done: true })
+}
+
 /** A locked phone loses its connection, as a closed page does. */
-async function lock(guest: Guest) {
-  await guest.phone.goto('about:blank')
+async function lock(guest: Someone, disconnect: () => unknown) {
+  await disconnect()
   tally.here.delete(guest)
   tally.withoutConnection.add(guest)
 }
 
-async function unlock(guest: Guest) {
-  await guest.phone.goBack()
+async function unlock(guest: Someone, connect: () => unknown) {
+  await connect()
   tally.withoutConnection.delete(guest)
   tally.here.add(guest)
+}
+
+function scanCode(phone: Page) {
+  return phone.goto(scanned.pathname + scanned.hash)
+}
+
+function withSeats() {
+  return [ana, ben, chen, dana, hana]
+}
+
+function openBoards() {
+  return [...tally.here].flatMap(({ phone }) => (phone?.url().includes('/board') ? phone : []))
 }
 
 async function expectOnStage(phone: Page, topic: string) {

@@ -1,6 +1,9 @@
-import type { Page } from '@playwright/test'
-import { unfold } from '#tests/support/sites/site'
-import { expectToRead, type Guest, press } from './people.ts'
+import { expect } from '@playwright/test'
+import { paths } from '#lib/paths'
+import { act, actionIds, ask } from '#tests/support/roles/ask'
+import type { OwnSite } from '#tests/support/sites/own-site'
+import { signInByApi } from '#tests/support/sites/site'
+import type { Someone } from './people.ts'
 
 /** Always ahead, or browsers would drop cookies as expired. */
 export const year = new Date().getFullYear() + 2
@@ -11,37 +14,37 @@ export function secondThursdayOf(month: string): string {
   return day.toISOString().slice(0, 10)
 }
 
-/** `where` has the labels and values of the fields that the format asks for. */
-type Series = { title: string; format: string; where: Record<string, string> }
+/** Deletes the waiting jobs, and lists the running ones. */
+const dropJobsSql = `
+  SELECT task_identifier FROM graphile_worker.jobs
+   WHERE id NOT IN (SELECT id FROM graphile_worker.complete_jobs(ARRAY(SELECT id FROM graphile_worker.jobs)))`
 
-/** Replaces the sample by a new community, and signs its organizer in. */
-export async function startCommunity(organizer: Guest, device: Page): Promise<void> {
-  await device.goto('/')
-  await press(device, 'Start your own community')
-  await device.getByLabel('Community name').fill('Systems Club')
-  await device.getByLabel('Your name').fill(organizer.name)
-  await device.getByRole('main').getByLabel('Your email').fill(organizer.email)
-  await device.getByRole('radio', { name: /^Everyone/ }).check()
-  await press(device, 'Start my community')
-  await expectToRead(device, 'Create your first event')
+/** A replica checks no foreign keys and runs no triggers. TRUNCATE could deadlock with the running site. */
+const deleteAllRowsSql = `
+  DO $$ DECLARE name text; BEGIN
+    SET LOCAL session_replication_role = replica;
+    FOR name IN SELECT tablename FROM pg_tables
+      WHERE schemaname = 'public' AND tablename NOT IN ('_prisma_migrations', 'BackupState', 'Installation')
+    LOOP EXECUTE format('DELETE FROM %I', name); END LOOP;
+    NOTIFY quorum_access;
+    NOTIFY quorum_pages;
+  END $$`
+
+/** Leaves the site as it is before anyone has set it up. */
+export async function removeCommunity(site: OwnSite): Promise<void> {
+  await expect.poll(() => site.rows(dropJobsSql)).toEqual([])
+  await site.rows(deleteAllRowsSql)
+
+  // After a community for members only, the site opens when the notification arrives.
+  await expect.poll(() => ask(`${site.url}/api/events`, '')).toBe('200')
 }
 
-/** The same, with an event on each second Thursday from January on, from 18:00 to 19:00. */
-export async function startMonthlyCommunity(organizer: Guest, device: Page, series: Series): Promise<void> {
-  await startCommunity(organizer, device)
+/** Sends the form “Start your community” with its defaults, and signs the organizer in. */
+export async function startCommunity(site: OwnSite, { name, email, api }: Someone): Promise<void> {
+  const typed = { name: 'Systems Club', ownName: name, email, access: 'public' }
+  const defaults = { isContact: 'on', timeZone: 'UTC', language: 'en-US' }
+  const action = actionIds().get('(site)/welcome/actions.ts start') ?? ''
 
-  await press(device, 'Create your first event')
-  await device.getByLabel('Title').fill(series.title)
-  await device.getByLabel('Date').fill(secondThursdayOf('01'))
-  await device.getByLabel('Start', { exact: true }).fill('18:00')
-  await device.getByLabel('End', { exact: true }).fill('19:00')
-  await device.getByLabel('Format').selectOption(series.format)
-  for (const [label, value] of Object.entries(series.where))
-    await device.getByRole('textbox', { name: label }).fill(value)
-
-  await unfold(device, 'Repeat')
-  await device.getByLabel('Repeats').selectOption('Every month')
-  await press(device, 'Preview dates')
-  await press(device, 'Create series')
-  await expectToRead(device, 'Series created.')
+  expect(await act(site.url + paths.welcome(), action, '', { ...typed, ...defaults }, false)).toBe('done')
+  await signInByApi(api, 'organizer')
 }

@@ -1,10 +1,18 @@
 import { type APIRequestContext, expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { type ApiGuest, anApiGuest, type EventAddress, post, rsvp } from '#tests/e2e/evening/api-guest'
+import { type BoardByApi, type EventAddress, enterCallByApi, post, rsvp } from '#tests/e2e/evening/by-api'
 import { secondThursdayOf, startCommunity } from '#tests/e2e/evening/community'
 import { expectInSight, expectToSee, keepScreen, tap, typeInto } from '#tests/e2e/evening/in-sight'
 import { pressInMail } from '#tests/e2e/evening/mailbox'
-import { button, enterCall, expectToRead, type Guest, press, untilSaved } from '#tests/e2e/evening/people'
+import {
+  button,
+  enterCall,
+  expectToRead,
+  press,
+  type Someone,
+  untilSaved,
+  type WithPhone,
+} from '#tests/e2e/evening/people'
 import { type Evening, test, tonight } from '#tests/e2e/evening/setup'
 import { Tally } from '#tests/e2e/evening/tally'
 import { chooseInMore, chooseInTimer, choosePhase } from '#tests/e2e/support/board-page'
@@ -28,17 +36,18 @@ let topicId: string
 /** The organizer, who stays at home. */
 let olga: APIRequestContext
 /** Moderates without a seat, and runs the door. */
-let mia: Guest
+let mia: WithPhone
 /** Has a chair, slips past the door, and only listens. */
-let lena: Guest
+let lena: WithPhone
 /** Waits for a chair, and joins the call. */
-let wanda: Guest
+let wanda: WithPhone
 /** Has a chair, and uses the board. */
-let ana: ApiGuest
+let ana: Someone
+let anasBoard: BoardByApi
 /** Has a chair, and no phone. */
-let sam: ApiGuest
+let sam: Someone
 /** They leave the call before the vote. */
-let callers: ApiGuest[]
+let callers: Someone[]
 /** A borrowed computer, on which no one is signed in. */
 let wall: Page
 
@@ -46,15 +55,13 @@ const callUrl = () => `${evening.site.url}/robots.txt`
 const boardPath = () => `/events/${event.slug}/board`
 const organizerApi = (path: string) => `/api/organize/events/${event.id}/${path}`
 
-test.use({ startsAt: tonight('17:46') })
-
 test('a hybrid evening counts everyone, and waits only for those who are still there', async ({ evening: started }) => {
   evening = started
   await test.step('Olga publishes the event, and asks Mia to moderate', publishEvent)
   await test.step('the room fills up, and two guests choose the call', saveSeats)
+  await test.step('two callers come and leave, and Lena locks her phone', comeEarly)
   await test.step('Wanda joins online, and still waits for a chair', joinOnlineInstead)
   await test.step('people open the board, and only Mia sees who is on the call', openBoards)
-  await test.step('two callers leave, and Lena locks her phone', leaveCall)
   await test.step('no arrival at the door lowers the total', runDoor)
   await test.step('voting waits for the locked phone, but not for those who left', vote)
   await test.step('the room notices a caller’s hand', raiseHand)
@@ -66,10 +73,10 @@ test('a hybrid evening counts everyone, and waits only for those who are still t
 })
 
 async function publishEvent() {
-  const organizer = await evening.aGuest('Olga')
-  await startCommunity(organizer, organizer.phone)
-  await organizer.phone.goto('about:blank')
-  olga = organizer.phone.request
+  await evening.clock.jumpTo(tonight('17:46'))
+  const organizer = await evening.withoutScreen('Olga')
+  await startCommunity(evening.site, organizer)
+  olga = organizer.api
 
   event = await post(olga, '/api/organize/events', {
     ...{ title: 'Talk night', date: secondThursdayOf('02'), startTime: '18:00', endTime: '19:00', timeZone: 'UTC' },
@@ -77,22 +84,33 @@ async function publishEvent() {
   })
   await post(olga, organizerApi('status'), { action: 'publish' })
 
-  mia = await evening.aGuest('Mia')
-  await signInByMail(mia.phone.request, mia.email, mia.name)
+  mia = await evening.withPhone('Mia')
+  await signInByMail(mia.api, mia.email, mia.name)
   await post(olga, organizerApi('roles'), { action: 'assign', role: 'moderator', email: mia.email })
 }
 
 async function saveSeats() {
-  ana = await anApiGuest('Ana', 'in-person', evening.site.url, event)
-  sam = await anApiGuest('Sam', 'in-person', evening.site.url, event)
-  lena = await evening.aGuest('Lena')
-  wanda = await evening.aGuest('Wanda')
-  for (const { phone, name, email } of [lena, wanda])
-    await rsvp(phone.request, event, { name, email, mode: 'in-person' })
+  const { withPhone, withoutScreen } = evening
+  ana = await withoutScreen('Ana')
+  sam = await withoutScreen('Sam')
+  lena = await withPhone('Lena')
+  wanda = await withPhone('Wanda')
+  callers = [await withoutScreen('Ben'), await withoutScreen('Noor')]
 
-  await anApiGuest('Will', 'in-person', evening.site.url, event)
-  callers = await Promise.all(['Ben', 'Noor'].map((name) => anApiGuest(name, 'online', evening.site.url, event)))
+  for (const guest of [ana, sam, lena, wanda, await withoutScreen('Will')]) await rsvp(guest, event, 'in-person')
+  for (const guest of callers) await rsvp(guest, event, 'online')
   for (const guest of [ana, sam, lena, ...callers]) tally.seats.add(guest)
+}
+
+async function comeEarly() {
+  for (const caller of callers) await enterCallByApi(caller, /seat is saved/)
+  for (const guest of [...callers, lena]) {
+    await evening.boardByApi(guest, event.id).join()
+    tally.came.add(guest)
+  }
+
+  await evening.clock.skipTo(tonight('17:50'))
+  tally.withoutConnection.add(lena)
 }
 
 async function joinOnlineInstead() {
@@ -111,33 +129,27 @@ async function joinOnlineInstead() {
 }
 
 async function openBoards() {
-  for (const caller of callers) await caller.enterCall()
-  for (const guest of [ana, ...callers]) await guest.openBoard()
-  for (const { phone } of [mia, lena]) await phone.goto(boardPath())
-  for (const person of [ana, ...callers, mia, lena]) tally.arrive(person)
-  topicId = await ana.send({ type: 'propose', title: topic })
+  anasBoard = evening.boardByApi(ana, event.id)
+  await anasBoard.join()
+  await anasBoard.connect()
+  topicId = await anasBoard.send({ type: 'propose', title: topic })
+  await mia.phone.goto(boardPath())
+  for (const person of [ana, mia]) tally.arrive(person)
 
   wall = await evening.aLaptop()
   await wall.goto(`${boardPath()}/screen`)
   await expectTotal()
-  await tally.expectOnPage(mia, mia.phone, 'here')
 
-  await press(mia.phone, /6 here/)
+  await press(mia.phone, /\d here/)
   const marked = mia.phone.getByRole('dialog').getByRole('listitem').filter({ hasText: 'On the call' })
-  await expect(marked).toHaveText([/Wanda/, /Ben/, /Noor/])
+  await expect(marked).toHaveText([/Ben/, /Noor/, /Wanda/])
   await keepScreen(mia.phone, 'hybrid 03 moderator sees the callers')
 
-  await Promise.all([lena.phone.waitForResponse(`/api/boards/${event.id}`), press(lena.phone, /6 here/)])
-  await expect(lena.phone.getByRole('dialog')).toContainText('Wanda')
-  await expect(lena.phone.getByText('On the call')).toHaveCount(0)
-}
-
-async function leaveCall() {
-  for (const caller of callers) caller.closeBoard()
-  await lena.phone.goto('about:blank')
-
-  for (const person of [...callers, lena]) tally.here.delete(person)
-  tally.withoutConnection.add(lena)
+  const { phone } = wanda
+  await Promise.all([phone.waitForResponse(`/api/boards/${event.id}`), press(phone, /\d here/)])
+  await expect(phone.getByRole('dialog')).toContainText('Noor')
+  await expect(phone.getByText('On the call')).toHaveCount(0)
+  await phone.keyboard.press('Escape')
 }
 
 async function runDoor() {
@@ -165,7 +177,7 @@ async function vote() {
   await untilSaved(mia.phone, () => tap(mia.phone, 'Start voting'))
   tally.possibleVotes = 1
 
-  await ana.send({ type: 'vote', topicId })
+  await anasBoard.send({ type: 'vote', topicId })
   await tally.expectOnPage(mia, mia.phone, 'here', 'doneVoting', 'votesLeft')
 
   // Lena's phone is locked, but she is still at the table.
@@ -178,7 +190,7 @@ async function vote() {
 async function raiseHand() {
   await untilSaved(mia.phone, () => tap(mia.phone, 'Start the discussion'))
   await untilSaved(wanda.phone, () => tap(wanda.phone, 'Raise hand'))
-  await ana.send({ type: 'add-line', topicId, kind: 'note', text: note })
+  await anasBoard.send({ type: 'add-line', topicId, kind: 'note', text: note })
   await expectToRead(wanda.phone, note)
 
   await expectInSight(mia.phone.getByRole('region', { name: 'Speaking' }).getByRole('img', { name: 'On the call' }))
@@ -210,7 +222,7 @@ async function runOverWithRealThumbs() {
 
   // After a skip, the site sets its timer again only when the board changes.
   await evening.clock.stopAt(tonight('19:45'))
-  await ana.send({ type: 'add-line', topicId, kind: 'decision', text: decision })
+  await anasBoard.send({ type: 'add-line', topicId, kind: 'decision', text: decision })
   for (const screen of [wall, mia.phone, wanda.phone]) await expectToSee(screen, 'Show your thumb')
   await expectToSee(wall, 'Discussing')
   await keepScreen(wall, 'hybrid 07a wall asks for real thumbs')

@@ -17,10 +17,10 @@ function isOneInSight(elements: Element[]): boolean {
 }
 
 export async function expectInSight(locator: Locator): Promise<void> {
-  // It also tries again after an error, which is how a navigation ends an evaluation.
-  await expect(async () => {
-    expect(await locator.evaluateAll(isOneInSight), `${locator} is in sight on ${locator.page().url()}`).toBe(true)
-  }).toPass({ timeout: 60_000 })
+  // A navigation ends an evaluation with an error.
+  const look = () => locator.evaluateAll(isOneInSight).catch(String)
+  const message = `${locator} is in sight on ${locator.page().url()}`
+  await expect.poll(look, { message, intervals: [50, 100, 200] }).toBe(true)
 }
 
 export function expectToSee(device: Page, words: string | RegExp): Promise<void> {
@@ -37,7 +37,7 @@ export async function tap(within: Page | Locator, name: string | RegExp): Promis
 export async function typeInto(field: Locator, text: string): Promise<void> {
   await expectInSight(field)
   await field.tap()
-  await field.page().keyboard.type(text)
+  await field.page().keyboard.insertText(text)
 }
 
 /** Runs in the page. The element's text as far as its box shows it. */

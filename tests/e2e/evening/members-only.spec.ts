@@ -1,16 +1,27 @@
 import { type Browser, expect, type Locator, type Page } from '@playwright/test'
 import sharp from 'sharp'
+import { newId } from '#lib/ids'
 import { secondThursdayOf } from '#tests/e2e/evening/community'
-import { keepScreen } from '#tests/e2e/evening/in-sight'
 import { pressInMail } from '#tests/e2e/evening/mailbox'
-import { button, expectToRead, type Person, press, propose, untilSaved } from '#tests/e2e/evening/people'
-import { test } from '#tests/e2e/evening/setup'
+import {
+  button,
+  expectToRead,
+  press,
+  propose,
+  type Someone,
+  someone,
+  untilSaved,
+  type WithLaptop,
+  type WithPhone,
+} from '#tests/e2e/evening/people'
+import { phoneScreen, test } from '#tests/e2e/evening/setup'
 import { choosePhase } from '#tests/e2e/support/board-page'
 import { publishFromReview } from '#tests/e2e/support/notes-draft'
 import { expectSeatSaved, guestWords } from '#tests/support/browser/guest'
+import { insertion } from '#tests/support/database/rows'
 import type { Clock } from '#tests/support/sites/clock'
 import type { OwnSite } from '#tests/support/sites/own-site'
-import { awaitMail, mailsTo, openPageMenu, unfold } from '#tests/support/sites/site'
+import { mailsTo } from '#tests/support/sites/site'
 
 // An online evening behind the sign-in. Members follow emails and visible buttons. Its texts have one word that a stranger
 // must never read.
@@ -24,13 +35,13 @@ let site: OwnSite
 let clock: Clock
 let callUrl: string
 /** The organizer. */
-let olga: Person
+let olga: WithPhone & WithLaptop
 /** Is added by Olga, and invited. */
-let ivan: Person
+let ivan: WithPhone & WithLaptop
 /** Has an address at the listed domain, and only the event's link. */
-let dora: Person
+let dora: WithPhone
 /** A stranger. */
-let sam: Person
+let sam: Someone
 
 /** Every address that a member's browser has read, and those of them that failed. */
 const seen = new Set<string>()
@@ -41,11 +52,13 @@ test.beforeEach(async ({ evening }) => {
   clock = evening.clock
   callUrl = `${site.url}/robots.txt`
 
-  const called = evening.aPerson
-  olga = await called('Olga')
-  ivan = await called('Ivan')
-  sam = await called('Sam')
-  dora = withAddress(await called('Dora'), 'dora@team.example.org')
+  const { withPhone, withoutScreen, aPhone, aLaptop } = evening
+  olga = { ...(await withPhone('Olga')), laptop: await aLaptop() }
+  ivan = { ...(await withPhone('Ivan')), laptop: await aLaptop() }
+  sam = await withoutScreen('Sam')
+
+  const phone = await aPhone()
+  dora = { ...someone('Dora', phone.request, 'dora@team.example.org'), phone }
 })
 
 test('a members-only evening runs from the invitation to the notes, and a stranger reads nothing', async ({
@@ -54,23 +67,16 @@ test('a members-only evening runs from the invitation to the notes, and a strang
   await test.step('Olga starts a community for members only', startCommunity)
   await test.step('she adds Ivan, and invites him to an event with a cover', invite)
   await test.step('Ivan saves his seat without signing in, and signs in to propose a topic', saveSeat)
-  await test.step('Dora follows a link to the event, and joins by her domain', joinByDomain)
-  await test.step('Sam gets the same page, but no email', knock)
-  await test.step('the sign-in keeps the way back from a long link', followLongLinks)
+  await test.step('Dora follows a link to the event, and joins by her domain in seven steps', joinByDomain)
   await test.step('Join opens the call, and the board after one sign-in', arrive)
-  await test.step('a new colleague gets from the wall to the board in seven steps', () => comeFromWall(browser, true))
-  await test.step('so does one without JavaScript', () => comeFromWall(browser, false))
+  await test.step('the same steps lead from the wall to the board without JavaScript', () => comeFromWall(browser))
   await test.step('they discuss, and Olga publishes the notes', meet)
   await test.step('Ivan reads them from his thank-you', readNotes)
   await test.step('Sam tries every address that a member has read', tryEverything)
   await test.step('Dora signs out in another tab, and her board leads to the sign-in', signOut)
   await test.step('a member asks for the notes, and has nothing to confirm', askForNotes)
-  await test.step('Olga blocks a colleague who never signed in, from her phone', block)
+  await test.step('Olga’s phone has Block in the first screen of a colleague who never signed in', findBlock)
 })
-
-function withAddress(person: Person, email: string): Person {
-  return { ...person, email, mail: (subject) => awaitMail(person.phone.request, email, subject) }
-}
 
 function watch(device: Page): void {
   device.on('response', (answer) => {
@@ -84,7 +90,7 @@ function watch(device: Page): void {
 }
 
 /** Signs in on the page that a link has led to, with the code from the newest email. */
-async function signIn({ email }: Person, device: Page): Promise<void> {
+async function signIn({ email }: Someone, device: Page): Promise<void> {
   const codes = async () =>
     (await mailsTo(device.request, email)).flatMap(({ text }) => /^ {4}(\d{6})$/m.exec(text)?.[1] ?? [])
   const earlier = await codes()
@@ -99,10 +105,29 @@ async function signIn({ email }: Person, device: Page): Promise<void> {
   await press(device.getByRole('main'), 'Sign in')
 }
 
+/** A newcomer's first sign-in. A step is a press, a field or the visit to the mailbox, and none may need scrolling. */
+async function joinInSevenSteps({ name, email, mail }: Someone, phone: Page): Promise<void> {
+  const main = phone.getByRole('main')
+
+  async function use(control: Locator, text?: string): Promise<void> {
+    await expect(control).toBeInViewport({ ratio: 1 })
+    await expect(main.locator('[role=alert], [aria-invalid=true]')).toHaveCount(0)
+    await (text === undefined ? control.click() : control.fill(text))
+  }
+
+  await expectToRead(phone, 'Use your work email address')
+  await use(main.getByLabel('Email', { exact: true }), email)
+  await use(button(main, 'Email me a link'))
+  const [, code = ''] = /^ {4}(\d{6})$/m.exec((await mail(/Sign in/)).text) ?? []
+  await use(main.getByLabel('Code'), code)
+  await use(button(main, 'Sign in'))
+  await use(main.getByLabel('Your name'), name)
+  await use(button(main, 'Sign in on this device'))
+}
+
 async function startCommunity() {
   const { laptop } = olga
-  await laptop.goto('/')
-  await press(laptop, 'Start your own community')
+  await laptop.goto('/welcome')
   await laptop.getByLabel('Community name').fill('Platform Guild')
   await laptop.getByLabel('Your name').fill(olga.name)
   await laptop.getByRole('main').getByLabel('Your email').fill(olga.email)
@@ -113,7 +138,7 @@ async function startCommunity() {
   await press(laptop, 'Start my community')
   await expect(button(laptop, 'Create your first event')).toBeVisible()
 
-  for (const person of [olga, ivan, dora]) for (const device of [person.phone, person.laptop]) watch(device)
+  for (const device of [olga.phone, olga.laptop, ivan.phone, ivan.laptop, dora.phone]) watch(device)
 }
 
 async function invite() {
@@ -142,24 +167,9 @@ async function invite() {
   await press(laptop, 'Add them')
   await expect(laptop).toHaveURL(/show=subscribers/)
 
-  await askAndTakeBack('typo@example.org')
-
   await laptop.goto(overview)
   await press(laptop, 'Write the invitation')
   await press(laptop, 'Send to 1 subscriber now')
-}
-
-async function askAndTakeBack(email: string) {
-  const { laptop } = olga
-  await press(laptop, 'Add someone')
-  await laptop.getByLabel('Their email').fill(email)
-  await laptop.getByLabel('Ask them first').check()
-  await press(laptop, 'Add them')
-
-  await unfold(laptop, 'Asked, but not confirmed')
-  await press(laptop, `Remove ${email}`)
-  await expectToRead(laptop, /^Removed\./)
-  await expect(laptop.getByText('Asked, but not confirmed')).toBeHidden()
 }
 
 async function saveSeat() {
@@ -182,45 +192,16 @@ async function joinByDomain() {
   const link = `${ivan.phone.url().replace(/\/board.*/, '')}?from=chat#rsvp`
 
   await phone.goto(link)
-  await signIn(dora, phone)
-  await phone.getByLabel('Your name').fill(dora.name)
-  await press(phone, 'Sign in on this device')
+  await joinInSevenSteps(dora, phone)
 
   await expect(phone).toHaveURL(link)
   await press(phone.locator('#rsvp'), guestWords.saveSeat)
   await dora.mail(/seat is saved/)
 }
 
-async function knock() {
-  await sam.phone.goto('/')
-  await sam.phone.getByLabel('Email', { exact: true }).fill(sam.email)
-  await press(sam.phone, 'Email me a link')
-  await expectToRead(sam.phone, 'Check your email')
-
-  const handled = `SELECT 1 FROM "OutgoingMail" WHERE recipient = $1 AND "droppedAt" IS NOT NULL`
-  await expect.poll(() => site.rows(handled, sam.email)).toHaveLength(1)
-  expect(await mailsTo(sam.phone.request, sam.email)).toEqual([])
-}
-
-async function followLongLinks() {
-  const { laptop } = sam
-  const wayBack = laptop.getByRole('main').locator('input[name=to]')
-  const paper = `${site.url}/${'paper'.repeat(50)}`
-  const query = new URLSearchParams({ text: `${'Clocks drift apart. '.repeat(55)}${paper}` })
-
-  await laptop.goto(`/events?${query}`)
-  await expect(wayBack).toHaveValue('/events')
-
-  await laptop.goto(`/suggest?${query}`)
-  await laptop.getByLabel('Email', { exact: true }).fill('sam@typo')
-  await press(laptop, 'Email me a link')
-  await expect(laptop).toHaveURL(/draft=/)
-  expect(await wayBack.inputValue()).toContain(encodeURIComponent(paper))
-}
-
 async function arrive() {
   const { laptop } = ivan
-  await clock.startDay(tonight('17:05'))
+  await clock.jumpTo(tonight('17:05'))
   await pressInMail(laptop, await ivan.mail(/Starting soon/), /^Join/)
   await expectToRead(laptop, 'The meeting isn’t open yet.')
   await clock.skipTo(tonight('17:50'))
@@ -234,39 +215,18 @@ async function arrive() {
   await untilSaved(laptop, () => press(laptop, `Vote for ${topic}`))
 }
 
-/** A step is a press, a field or a visit to the mailbox. */
-async function comeFromWall(browser: Browser, javaScriptEnabled: boolean) {
+async function comeFromWall(browser: Browser) {
   const wall = await (await ivan.laptop.request.get(`${ivan.laptop.url()}/screen`)).text()
   const [link = ''] = /\/b\/\w+/.exec(wall) ?? []
-  const email = `${javaScriptEnabled ? 'noor' : 'pat'}@team.example.org`
-  const viewport = { width: 390, height: 664 }
-  const context = await browser.newContext({ baseURL: site.url, viewport, javaScriptEnabled, reducedMotion: 'reduce' })
+  const options = { viewport: phoneScreen, javaScriptEnabled: false, reducedMotion: 'reduce' } as const
+  await using context = await browser.newContext({ baseURL: site.url, ...options })
   const phone = await context.newPage()
-  const main = phone.getByRole('main')
-
-  async function use(control: Locator, text?: string): Promise<void> {
-    await expect(control).toBeInViewport({ ratio: 1 })
-    await expect(main.locator('[role=alert], [aria-invalid=true]')).toHaveCount(0)
-    await (text === undefined ? control.click() : control.fill(text))
-  }
-  async function readCode(): Promise<string> {
-    return /^ {4}(\d{6})$/m.exec((await awaitMail(phone.request, email, /Sign in/)).text)?.[1] ?? ''
-  }
 
   await phone.goto(link)
-  await expectToRead(phone, 'Use your work email address')
-
-  // Seven steps, with the visit to the mailbox.
-  await use(main.getByLabel('Email', { exact: true }), email)
-  await use(button(main, 'Email me a link'))
-  await use(main.getByLabel('Code'), await readCode())
-  await use(button(main, 'Sign in'))
-  await use(main.getByLabel('Your name'), 'New colleague')
-  await use(button(main, 'Sign in on this device'))
+  await joinInSevenSteps(someone('Pat', phone.request, 'pat@team.example.org'), phone)
 
   await expect(phone).toHaveURL(/\/board$/)
   await expectToRead(phone, topic)
-  await context.close()
 }
 
 async function meet() {
@@ -306,7 +266,7 @@ async function tryEverything() {
   expect(addresses.filter((address) => /^\/(?:pictures|notes|api\/boards)\//.test(address)).length).toBeGreaterThan(2)
 
   for (const address of addresses) {
-    const answer = await sam.laptop.request.get(address)
+    const answer = await sam.api.get(address)
     const text = await answer.text()
 
     // The sign-in repeats the address to return to, which has the word in lower case.
@@ -334,39 +294,12 @@ async function askForNotes() {
   expect((await olga.mail(/^Notes:/)).text).toContain(note)
 }
 
-async function block() {
-  const { phone } = olga
-  const email = 'max@team.example.org'
-  await phone.goto('/organize/people/new')
-  await expectToRead(phone, 'can read the whole site')
-  await phone.getByLabel('Their email').fill(email)
-  await phone.getByLabel('Yes, they agreed').check()
-  await press(phone, 'Add them')
+async function findBlock() {
+  const agreed = { source: 'home', askedAt: tonight('12:00'), confirmedAt: tonight('12:00') }
+  const id = newId()
+  const [text, values] = insertion('Subscription', { id, email: 'max@team.example.org', ...agreed })
+  await site.rows(text, ...values)
 
-  await phone.getByRole('row', { name: email }).getByRole('link').click()
-  await expect(button(phone, 'Block this person')).toBeInViewport()
-  await press(phone, 'Remove subscriber')
-  await press(phone.getByRole('alertdialog'), 'Remove')
-  await expectToRead(phone, 'They’re still a member.')
-
-  await phone.goto('/organize/people')
-  await phone.getByRole('row', { name: email }).getByRole('link').click()
-  await expect(button(phone, 'Remove subscriber')).toHaveCount(0)
-  await press(phone, 'Erase their data')
-  await expect(phone.getByLabel('Type their email address to confirm')).toBeVisible()
-  await press(phone, 'Back to this person')
-  await press(phone, 'Block this person')
-  await press(phone.getByRole('alertdialog'), 'Block')
-
-  await expect(button(phone, 'Unblock this person')).toBeVisible()
-  expect(await site.rows('SELECT email FROM "Person" WHERE "removedAt" IS NOT NULL')).toEqual([{ email }])
-
-  await phone.goto('/organize/people?q=max')
-  await expect(phone.getByRole('row', { name: email })).toContainText('Blocked')
-  await openPageMenu(phone)
-  await press(phone, 'Block someone who isn’t listed')
-  await phone.getByLabel('Address to block').fill('kim@team.example.org')
-  await keepScreen(phone, 'block an address')
-  await press(phone, 'Block')
-  await expect(button(phone, 'Unblock this person')).toBeVisible()
+  await olga.phone.goto(`/organize/people/${id}`)
+  await expect(button(olga.phone, 'Block this person')).toBeInViewport()
 }

@@ -1,8 +1,19 @@
 import { expect, type Page } from '@playwright/test'
-import { startMonthlyCommunity } from '#tests/e2e/evening/community'
+import { type BoardByApi, enterCallByApi, eventCalled, post, tokenIn } from '#tests/e2e/evening/by-api'
+import { secondThursdayOf, startCommunity } from '#tests/e2e/evening/community'
 import { linkLabeled, pressInMail } from '#tests/e2e/evening/mailbox'
-import { button, enterCall, expectToRead, type Person, press, propose, untilSaved } from '#tests/e2e/evening/people'
-import { test, tonight } from '#tests/e2e/evening/setup'
+import {
+  button,
+  enterCall,
+  expectToRead,
+  press,
+  propose,
+  type Someone,
+  untilSaved,
+  type WithLaptop,
+  type WithPhone,
+} from '#tests/e2e/evening/people'
+import { type Evening, test, tonight } from '#tests/e2e/evening/setup'
 import { type Kind, Tally } from '#tests/e2e/evening/tally'
 import { chooseInMore, chooseInTimer, choosePhase } from '#tests/e2e/support/board-page'
 import { eventIdOf, expectDraft, openNotesEditor, publishFromReview } from '#tests/e2e/support/notes-draft'
@@ -19,56 +30,63 @@ const daysBefore = (days: number) => new Date(+tonight('18:10') - days * 86_400_
 const [retries, queues, pagers] = ['Retry budgets', 'Bounded queues', 'Quiet pagers']
 const note = 'Add jitter to every retry.'
 const takeaway = 'Listening was worth it.'
+const askedToConfirm = /Confirm your subscription/
+const invited = /invited.*#2/
 const seatSaved = /seat is saved.*#2/
 const lastReminder = /Starting soon.*#2/
 const aboutTopics = /^(Vote on topics|Propose a topic|See the topics)/
 const toCall = /^Join/
+const [up, down] = ['Thumb up: more time', 'Thumb down: move on']
+
+type Person = Someone & { phone?: Page; laptop?: Page }
 
 const tally = new Tally<Person>()
+let evening: Evening
 let clock: Clock
 let callUrl: string
 /** The organizer. */
-let olga: Person
+let olga: WithLaptop
 /** Is new, and finds the event on the home page. */
-let nina: Person
-/** Is invited, and pastes his link to Cole. */
-let ivan: Person
+let nina: WithPhone & WithLaptop
+/** Is invited, leaves the board open on his phone, and pastes his link to Cole. */
+let ivan: WithPhone & WithLaptop
 /** Is a regular since January. */
-let rita: Person
-/** Presses only Join, and leaves early. */
-let lisa: Person
+let rita: WithPhone
+let ritasBoard: BoardByApi
+/** Presses only Join, and leaves early. Her laptop knows nothing of her seat. */
+let lisa: WithLaptop
 /** Comes late, without a seat. */
-let theo: Person
+let theo: WithLaptop
 /** Ivan's colleague, of whom the site knows nothing. */
-let cole: Person
+let cole: WithLaptop
 /** Gives only a name, and votes days ahead. At the event he opens the board, and presses nothing. */
-let max: Person
+let max: WithPhone
 
-test.beforeEach(async ({ evening }) => {
+test.beforeEach(async ({ evening: started }) => {
+  evening = started
   clock = evening.clock
   callUrl = `${evening.site.url}/robots.txt`
 
-  const called = evening.aPerson
-  olga = await called('Olga')
-  nina = await called('Nina')
-  ivan = await called('Ivan')
-  rita = await called('Rita')
-  lisa = await called('Lisa')
-  theo = await called('Theo')
-  cole = await called('Cole')
-  max = await called('Max')
+  const { withPhone, withLaptop, withoutScreen, aLaptop } = evening
+  olga = await withLaptop('Olga')
+  nina = { ...(await withPhone('Nina')), laptop: await aLaptop() }
+  ivan = { ...(await withPhone('Ivan')), laptop: await aLaptop() }
+  rita = await withPhone('Rita')
+  lisa = { ...(await withoutScreen('Lisa')), laptop: await aLaptop() }
+  theo = await withLaptop('Theo')
+  cole = await withLaptop('Cole')
+  max = await withPhone('Max')
 })
 
 test('an online evening of a new community has every number right, on phones and laptops', async () => {
   test.setTimeout(1_500_000)
-  await test.step('Olga starts a community that meets every month', startCommunity)
+  await test.step('Olga starts a community that meets every month', createSeries)
   await test.step('in January, Rita becomes a regular, and Ivan and Lisa subscribe', findCommunity)
   await test.step('the invitation goes out, and guests save seats on their phones', saveSeats)
   await test.step('they propose and vote on their phones', voteAhead)
   await test.step('the day before, everyone is reminded', readReminders)
-  await test.step('before the start, they press Join on their laptops', arrive)
+  await test.step('before the start, they press Join on their laptops, and Max opens the board', arrive)
   await test.step('Ivan pastes his link to Cole', bringColleague)
-  await test.step('Max opens the board, and listens', openBoardAndListen)
   await test.step('each person has one ballot', finishVoting)
   await test.step('Theo comes late, and is led to the call', comeLate)
   await test.step('Olga starts too early, and the favorite goes back with its votes', startTooEarly)
@@ -79,51 +97,66 @@ test('an online evening of a new community has every number right, on phones and
   await test.step('each guest is thanked, and rates once', readThanks)
 })
 
-async function startCommunity() {
-  await startMonthlyCommunity(olga, olga.laptop, {
-    title: 'Coffee #1',
-    format: 'Online',
-    where: { 'Link to join': callUrl },
-  })
+async function createSeries() {
+  const { laptop } = olga
+  await startCommunity(evening.site, olga)
+  await laptop.goto('/organize')
+  await press(laptop, 'Create your first event')
+
+  await laptop.getByLabel('Title').fill('Coffee #1')
+  await laptop.getByLabel('Date').fill(secondThursdayOf('01'))
+  await laptop.getByLabel('Start', { exact: true }).fill('18:00')
+  await laptop.getByLabel('End', { exact: true }).fill('19:00')
+  await laptop.getByLabel('Format').selectOption('Online')
+  await laptop.getByRole('textbox', { name: 'Link to join' }).fill(callUrl)
+
+  await unfold(laptop, 'Repeat')
+  await laptop.getByLabel('Repeats').selectOption('Every month')
+  await press(laptop, 'Preview dates')
+  await press(laptop, 'Create series')
+  await expectToRead(laptop, 'Series created.')
 }
 
 async function findCommunity() {
   await rita.phone.goto('/')
   await press(rita.phone, /^Save (a|my) seat/)
-  await askForSeat(rita, rita.phone)
-  await confirmOnPhone(rita)
+  await askForSeatAndConfirm(rita, rita.phone)
   await press(rita.phone, 'Save me a seat every time')
   await expect(button(rita.phone, 'Save me a seat every time')).toBeHidden()
   tally.regulars.add(rita)
   tally.seats.add(rita)
 
-  for (const guest of [ivan, lisa]) {
-    const { phone, email, mail } = guest
-    await phone.goto('/')
-    await phone.getByRole('contentinfo').getByRole('textbox').fill(email)
-    await press(phone, 'Invite me')
-    await expect(phone).toHaveURL(/subscribe/)
-    await pressInMail(phone, await mail(/Confirm your subscription/), /confirm/i)
-    await press(phone, /^Confirm/)
-    await expectToRead(phone, 'You’re on the list.')
-    tally.subscribers.add(guest)
-  }
+  const { phone } = ivan
+  await phone.goto('/')
+  await phone.getByRole('contentinfo').getByRole('textbox').fill(ivan.email)
+  await press(phone, 'Invite me')
+  await expect(phone).toHaveURL(/subscribe/)
+  await pressInMail(phone, await ivan.mail(askedToConfirm), /confirm/i)
+  await press(phone, /^Confirm/)
+  await expectToRead(phone, 'You’re on the list.')
+  tally.subscribers.add(ivan)
+
+  await post(lisa.api, '/api/subscriptions', { email: lisa.email })
+  const token = tokenIn(await lisa.mail(askedToConfirm), '/subscribe/')
+  await post(lisa.api, `/api/subscriptions/${token}`, { action: 'confirm' })
+  tally.subscribers.add(lisa)
 }
 
 async function saveSeats() {
-  await clock.startDay(daysBefore(16))
+  await clock.jumpTo(daysBefore(16))
   tally.expectInMail(olga, await olga.mail(/about to invite.*#2/), 'subscribers')
-  await clock.startDay(daysBefore(14))
+  await clock.jumpTo(daysBefore(14))
+  for (const guest of tally.subscribers) tally.expectInMail(guest, await guest.mail(invited))
 
-  for (const guest of tally.subscribers) tally.expectInMail(guest, await guest.mail(/invited.*#2/))
-  for (const guest of tally.subscribers) {
-    await pressInMail(guest.phone, await guest.mail(/invited.*#2/), /^Save my seat/)
-    await guest.phone.getByLabel('Your name').fill(guest.name)
-    await press(guest.phone, guestWords.saveSeat)
-    await expectSeatSaved(guest.phone)
-    tally.seats.add(guest)
-    await tally.expectOnPage(guest, guest.phone, 'going')
-  }
+  await post(lisa.api, `/api/invitations/${tokenIn(await lisa.mail(invited), '/invitation/')}`, { name: lisa.name })
+  tally.seats.add(lisa)
+
+  await pressInMail(ivan.phone, await ivan.mail(invited), /^Save my seat/)
+  await ivan.phone.getByLabel('Your name').fill(ivan.name)
+  await press(ivan.phone, guestWords.saveSeat)
+  await expectSeatSaved(ivan.phone)
+  tally.seats.add(ivan)
+  await tally.expectOnPage(ivan, ivan.phone, 'going')
 
   // Nina looks at the board first, which must lead her to a seat.
   await nina.phone.goto('/')
@@ -133,8 +166,7 @@ async function saveSeats() {
   await expect(nina.phone.getByLabel('What should we talk about?')).toBeFocused()
   await expectToRead(nina.phone, `Thursday, February ${tonight('18:00').getUTCDate()}`)
   await press(nina.phone, 'Save a seat')
-  await askForSeat(nina, nina.phone)
-  await confirmOnPhone(nina)
+  await askForSeatAndConfirm(nina, nina.phone)
   tally.seats.add(nina)
   await tally.expectOnPage(nina, nina.phone)
 }
@@ -153,20 +185,22 @@ async function voteAhead() {
   await vote(ivan, ivan.phone, retries)
   await vote(ivan, ivan.phone, queues)
 
-  await pressInMail(rita.phone, await rita.mail(seatSaved), aboutTopics)
-  await propose(rita.phone, pagers)
-  tally.here.add(rita)
-  await vote(rita, rita.phone, retries)
-  await vote(rita, rita.phone, pagers)
+  expect(linkLabeled(await rita.mail(seatSaved), aboutTopics)).toContain('/seat/')
+  ritasBoard = evening.boardByApi(rita, (await eventCalled('Coffee #2', rita)).id)
+  await ritasBoard.send({ type: 'propose', title: pagers })
+  for (const topic of [retries, pagers]) {
+    await ritasBoard.vote(topic)
+    tally.vote(rita, topic)
+  }
 
-  await max.phone.goto(rita.phone.url())
+  await max.phone.goto(nina.phone.url())
   await press(max.phone, `Vote for ${retries}`)
   await untilSaved(max.phone, () => addNameAs(max.phone, max.name, 'Vote'))
   tally.here.add(max)
   tally.vote(max, retries)
   await tally.expectOnPage(max, max.phone, 'votesLeft')
 
-  for (const { phone } of tally.here) await tally.expectVotesOnPage(phone)
+  for (const { device } of openBoards()) await tally.expectVotesOnPage(device)
   await leave(max, max.phone)
   await olga.laptop.goto('/')
   await tally.expectOnPage(olga, olga.laptop, 'going')
@@ -174,13 +208,13 @@ async function voteAhead() {
 }
 
 async function readReminders() {
-  await clock.startDay(daysBefore(1))
+  await clock.jumpTo(daysBefore(1))
   tally.expectInMail(olga, await olga.mail(/Coming up.*#2/), 'going')
   for (const guest of tally.seats) tally.expectInMail(guest, await guest.mail(/Coming up.*#2/))
 }
 
 async function arrive() {
-  await clock.startDay(tonight('17:05'))
+  await clock.jumpTo(tonight('17:05'))
   for (const guest of tally.seats) tally.expectInMail(guest, await guest.mail(lastReminder))
 
   // Olga and Lisa are too early, and leave their pages open.
@@ -192,12 +226,21 @@ async function arrive() {
   await clock.skipTo(tonight('17:50'))
 
   await expectToRead(olga.laptop, 'Live now')
-  for (const guest of [nina, ivan, rita]) await pressInMail(guest.laptop, await guest.mail(lastReminder), toCall)
-  for (const person of [olga, ...tally.seats]) {
+  for (const guest of [nina, ivan]) await pressInMail(guest.laptop, await guest.mail(lastReminder), toCall)
+  for (const person of [olga, nina, ivan, lisa]) {
     await enterCall(person.laptop, guestWords.join, callUrl)
     tally.arrive(person)
-    await tally.expectOnPage(person, person.laptop, 'here', 'votesLeft')
   }
+  await nina.phone.goto('about:blank')
+
+  await enterCallByApi(rita, lastReminder)
+  await ritasBoard.join()
+  await ritasBoard.connect()
+  tally.arrive(rita)
+
+  await max.phone.goBack()
+  tally.arrive(max)
+  await expectOnOpenBoards('here', 'votesLeft')
 }
 
 async function bringColleague() {
@@ -211,17 +254,11 @@ async function bringColleague() {
   await expectOnOpenBoards('here', 'votesLeft')
 }
 
-async function openBoardAndListen() {
-  await max.phone.goBack()
-  tally.arrive(max)
-  await tally.expectOnPage(max, max.phone, 'here', 'votesLeft')
-}
-
 async function finishVoting() {
   await clock.skipTo(tonight('18:01'))
   await untilSaved(olga.laptop, () => press(olga.laptop, 'Start voting'))
 
-  for (const { laptop } of [nina, ivan, rita])
+  for (const { laptop } of [nina, ivan])
     await expect(button(laptop, `Voted. Take back your vote for ${retries}`)).toBeVisible()
   await vote(ivan, ivan.laptop, pagers)
   await vote(nina, nina.laptop, queues)
@@ -235,12 +272,10 @@ async function comeLate() {
   await theo.laptop.goto('/')
   await tally.expectOnPage(theo, theo.laptop, 'going')
   await press(theo.laptop, 'Get the link to the call')
-  await askForSeat(theo, theo.laptop)
-  await confirmOnPhone(theo)
+  await askForSeatAndConfirm(theo, theo.laptop)
   tally.seats.add(theo)
+  expect(linkLabeled(await theo.mail(seatSaved), toCall)).toContain('/j/')
 
-  await enterCall(theo.phone, guestWords.join, callUrl)
-  await pressInMail(theo.laptop, await theo.mail(seatSaved), toCall)
   await enterCall(theo.laptop, guestWords.join, callUrl)
   tally.arrive(theo)
   await expectOnOpenBoards('here')
@@ -262,39 +297,39 @@ async function discuss() {
   for (const { device } of openBoards()) await tally.expectVotesOnPage(device)
 
   // Cole and Max have no seat, and didn't come by the room's link.
-  await expect(rita.laptop.getByRole('region', { name: 'Waiting to read the notes' }).getByRole('listitem')).toHaveText(
-    [/Max/, /Cole/],
-  )
-  await untilSaved(rita.laptop, () => press(rita.laptop, 'Let all in'))
-  await addNoteThatAllRead(rita, note)
+  const waiting = ivan.laptop.getByRole('region', { name: 'Waiting to read the notes' }).getByRole('listitem')
+  await expect(waiting).toHaveText([/Max/, /Cole/])
+  await untilSaved(ivan.laptop, () => press(ivan.laptop, 'Let all in'))
+  await addNoteThatAllRead(ivan, note)
 }
 
 async function voteWithThumbs() {
   await leave(lisa, lisa.laptop)
   await leave(max, max.phone)
-  await clock.skipTo(tonight('18:21'))
-  await expectOnOpenBoards('here')
 
   // After a skip, pages reconnect, and the site sets its timer again only when the board changes. A note covers both.
   await clock.stopAt(tonight('18:24:59'))
   await addNoteThatAllRead(nina, 'Give each client a budget.')
   await clock.stopAt(tonight('18:25'))
-  await expectOnOpenBoards('thumbs')
+  for (const { device } of openBoards()) await expectTurnout(device)
 
-  const [up, down] = ['Thumb up: more time', 'Thumb down: move on']
+  await ritasBoard.showThumb('up')
+  tally.thumbs.set(rita, up)
+
   // Ivan changes his mind on his other device.
   await showThumb(ivan, ivan.phone, down)
   await expect(button(ivan.laptop, down)).toHaveAttribute('aria-pressed', 'true')
-  for (const person of [ivan, nina, rita, olga]) await showThumb(person, person.laptop, up)
-  await showThumb(theo, theo.phone, down)
-  await showThumb(cole, cole.laptop, down)
+  for (const person of [ivan, nina, olga]) await showThumb(person, person.laptop, up)
+  for (const person of [theo, cole]) await showThumb(person, person.laptop, down)
 
   // Most of the vote's 20 seconds are left.
   await clock.stopAt(tonight('18:25:03'))
   const countOf = (thumb: string) => [...tally.thumbs.values()].filter((shown) => shown === thumb).length
   const counts = [`${countOf(up)} More time`, '0 Either', `${countOf(down)} Move on`]
-  for (const { device } of openBoards()) await expect(device.locator('.thumbs-tally > li')).toHaveText(counts)
-  await expectOnOpenBoards('thumbs')
+  for (const { device } of openBoards()) {
+    await expect(device.locator('.thumbs-tally > li')).toHaveText(counts)
+    await expectTurnout(device)
+  }
 }
 
 async function closeBoard() {
@@ -324,7 +359,8 @@ async function closeBoard() {
     await expect(device.getByText('hasn’t started yet')).toBeHidden()
   }
 
-  await rate(nina, nina.phone, 3)
+  // Nina rates on both of her devices.
+  await evening.boardByApi(nina, await eventIdOf(nina.laptop)).send({ type: 'rate', value: 3 })
   await rate(nina, nina.laptop, 5)
   await rate(ivan, ivan.laptop, 2)
   await rate(cole, cole.laptop, 3)
@@ -350,12 +386,13 @@ async function publishNotes() {
   await press(laptop, 'Send now')
   await expectToRead(laptop, 'The emails are on their way.')
 
-  await cole.phone.goto('/')
-  await tally.expectOnPage(cole, cole.phone, 'came', 'going')
-  await press(cole.phone, /Coffee #2/)
-  await expectToRead(cole.phone, note)
-  await tally.expectOnPage(cole, cole.phone, 'came')
-  await tally.expectVotesOnPage(cole.phone)
+  const visitor = await evening.aPhone()
+  await visitor.goto('/')
+  await tally.expectOnPage(cole, visitor, 'came', 'going')
+  await press(visitor, /Coffee #2/)
+  await expectToRead(visitor, note)
+  await tally.expectOnPage(cole, visitor, 'came')
+  await tally.expectVotesOnPage(visitor)
 }
 
 async function readThanks() {
@@ -367,12 +404,8 @@ async function readThanks() {
   }
 
   // Ivan has rated on his laptop already, and changes his mind.
-  for (const guest of [ivan, lisa]) {
-    const link = tally.ratings.has(guest) ? /^Add a comment/ : /^Rate/
-    await pressInMail(guest.phone, await guest.mail(/^Thanks for coming/), link)
-    await Promise.all([guest.phone.waitForResponse(/\/api\/feedback\//), press(guest.phone, '4 of 5')])
-    tally.ratings.set(guest, 4)
-  }
+  await rateByMail(ivan, ivan.phone, /^Add a comment/)
+  await rateByMail(lisa, lisa.laptop, /^Rate/)
   await press(olga.laptop, 'Overview')
   await tally.expectOnPage(olga, olga.laptop, 'subscribers', 'seats', 'came', 'ratings', 'averageRating')
 
@@ -381,18 +414,16 @@ async function readThanks() {
   await tally.expectOnPage(olga, olga.laptop, 'seats')
 }
 
-async function askForSeat({ name, email }: Person, device: Page) {
+async function askForSeatAndConfirm({ name, email, mail }: Person, device: Page) {
   const form = device.locator('#rsvp')
   await form.getByLabel('Your name').fill(name)
   await form.getByLabel('Email', { exact: true }).fill(email)
   await press(form, guestWords.saveSeat)
   await expectToRead(device, 'Check your email')
-}
 
-async function confirmOnPhone({ phone, mail }: Person) {
-  await pressInMail(phone, await mail(/Confirm your RSVP/), /confirm/i)
-  await confirmSeat(phone)
-  await expectSeatSaved(phone)
+  await pressInMail(device, await mail(/Confirm your RSVP/), /confirm/i)
+  await confirmSeat(device)
+  await expectSeatSaved(device)
 }
 
 async function leave(person: Person, device: Page) {
@@ -406,7 +437,7 @@ async function vote(person: Person, device: Page, topic: string) {
   await tally.expectOnPage(person, device, 'votesLeft')
 }
 
-async function addNoteThatAllRead({ laptop }: Person, text: string) {
+async function addNoteThatAllRead({ laptop }: WithLaptop, text: string) {
   await laptop.getByLabel(`Add a note to ${retries}`).fill(text)
   await press(laptop, 'Add')
   for (const { device } of openBoards()) await expectToRead(device, text)
@@ -415,7 +446,12 @@ async function addNoteThatAllRead({ laptop }: Person, text: string) {
 async function showThumb(person: Person, device: Page, thumb: string) {
   await untilSaved(device, () => press(device, thumb))
   tally.thumbs.set(person, thumb)
-  await tally.expectOnPage(olga, olga.laptop, 'thumbs')
+  await expectTurnout(olga.laptop)
+}
+
+/** Reads only this number, since the header still counts those who have just left. */
+function expectTurnout(device: Page) {
+  return expectToRead(device, new RegExp(`\\b${tally.thumbs.size} of ${tally.here.size} voted`))
 }
 
 async function rate(person: Person, device: Page, rating: number) {
@@ -424,11 +460,16 @@ async function rate(person: Person, device: Page, rating: number) {
   await tally.expectOnPage(olga, olga.laptop, 'ratings')
 }
 
+async function rateByMail(person: Person, device: Page, link: RegExp) {
+  await pressInMail(device, await person.mail(/^Thanks for coming/), link)
+  await Promise.all([device.waitForResponse(/\/api\/feedback\//), press(device, '4 of 5')])
+  tally.ratings.set(person, 4)
+}
+
 function openBoards() {
-  const devices = [...tally.here].flatMap((person) =>
-    [person.phone, person.laptop].map((device) => ({ person, device })),
+  return [...tally.here].flatMap((person) =>
+    [person.phone, person.laptop].flatMap((device) => (device?.url().endsWith('/board') ? { person, device } : [])),
   )
-  return devices.filter(({ device }) => device.url().endsWith('/board'))
 }
 
 async function expectOnOpenBoards(...kinds: Kind[]) {

@@ -1,45 +1,21 @@
-import { type Browser, type BrowserContextOptions, expect, type Locator, type Page } from '@playwright/test'
-import type { Clock } from '#tests/support/sites/clock'
+import { type APIRequestContext, expect, type Locator, type Page } from '@playwright/test'
 import { awaitMail, type SentMail } from '#tests/support/sites/site'
 
-/** Someone with a phone and a mailbox. */
-export type Guest = {
+/** Someone with a mailbox. A browser costs seconds, so only those whose screen matters have one. */
+export type Someone = {
   name: string
   email: string
-  phone: Page
+  /** Sends requests with their cookies. */
+  api: APIRequestContext
   /** Waits for an email with such a subject. */
   mail: (subject: RegExp) => Promise<SentMail>
 }
 
-/** The same with a second browser, which shares no cookies. */
-export type Person = Guest & { laptop: Page }
+export type WithPhone = Someone & { phone: Page }
+export type WithLaptop = Someone & { laptop: Page }
 
-type Setting = [browser: Browser, baseURL: string, clock: Clock]
-
-async function aDevice(options: BrowserContextOptions, ...[browser, baseURL, clock]: Setting): Promise<Page> {
-  const context = await browser.newContext({ baseURL, reducedMotion: 'reduce', ...options })
-  await clock.add(context)
-  return context.newPage()
-}
-
-/** It shows what is left of a 390 x 844 screen between a browser's bars. */
-export function aPhone(...setting: Setting): Promise<Page> {
-  return aDevice({ viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true }, ...setting)
-}
-
-export function aLaptop(...setting: Setting): Promise<Page> {
-  return aDevice({ viewport: { width: 1366, height: 768 } }, ...setting)
-}
-
-export async function aGuest(name: string, ...setting: Setting): Promise<Guest> {
-  const phone = await aPhone(...setting)
-  const email = `${name.toLowerCase()}@example.org`
-  return { name, email, phone, mail: (subject) => awaitMail(phone.request, email, subject) }
-}
-
-export async function aPerson(name: string, ...setting: Setting): Promise<Person> {
-  const laptop = await aLaptop(...setting)
-  return { ...(await aGuest(name, ...setting)), laptop }
+export function someone(name: string, api: APIRequestContext, email = `${name.toLowerCase()}@example.org`): Someone {
+  return { name, email, api, mail: (subject) => awaitMail(api, email, subject) }
 }
 
 /** The first visible button or link with these words. People can't tell the two apart. */

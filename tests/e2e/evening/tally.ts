@@ -26,7 +26,7 @@ export class Tally<Someone extends { name: string }> {
   readonly regulars = new Set<Someone>()
   readonly seats = new Set<Someone>()
   readonly came = new Set<Someone>()
-  /** Those who have the board open. */
+  /** Those who have the board open. The site counts someone who has left for 20 more seconds, which no clock can skip. */
   readonly here = new Set<Someone>()
   /** Those at the table whose phone is locked or offline. */
   readonly withoutConnection = new Set<Someone>()
@@ -52,8 +52,8 @@ export class Tally<Someone extends { name: string }> {
   /** Every number that the page shows must be right, and it must show those of these kinds. */
   async expectOnPage(reader: Someone, device: Page, ...kinds: Kind[]): Promise<void> {
     const mistakes = async () => this.#mistakesIn(await device.locator('body').innerText(), reader, kinds)
-    // Someone who has left counts as here for 20 more seconds.
-    await expect.poll(mistakes, { message: `${reader.name} reads ${device.url()}`, timeout: 60_000 }).toEqual([])
+    const message = `${reader.name} reads ${device.url()}`
+    await expect.poll(mistakes, { message, intervals: [100, 200] }).toEqual([])
   }
 
   expectInMail(reader: Someone, mail: SentMail, ...kinds: Kind[]): void {

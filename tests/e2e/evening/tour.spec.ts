@@ -8,7 +8,6 @@ import { awaitConfirmCode, awaitSeatMail, expectSeatSaved, joinBoardAs } from '#
 import { OwnSite } from '#tests/support/sites/own-site'
 
 // The tour of docs/first-event.md. It closes the board of the sample's next event, so it has a site of its own.
-// Like a reader's site, that one starts with an empty data folder.
 
 const email = 'vera@example.org'
 const [clocks, queues] = ['Who owns the clock?', 'Queues between friends']
@@ -27,12 +26,14 @@ let listener: Page
 
 test.beforeEach(async ({ browser }) => {
   tour = new Tour('docs/first-event.md')
-  site = await OwnSite.start('tour')
+  site = await OwnSite.startWithSample('tour')
 
-  const aWindow = async () => (await browser.newContext({ baseURL: site.url })).newPage()
-  visitor = await aWindow()
-  organizer = await aWindow()
-  listener = await aWindow()
+  const aWindow = async (reducedMotion: 'reduce' | 'no-preference') =>
+    (await browser.newContext({ baseURL: site.url, reducedMotion })).newPage()
+  // Animations are slow without a graphics card, so only one window has them.
+  visitor = await aWindow('no-preference')
+  organizer = await aWindow('reduce')
+  listener = await aWindow('reduce')
 })
 
 test.afterEach(async ({ browser }) => {

@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { paths } from '#lib/paths'
 import { secondThursdayOf, startCommunity } from '#tests/e2e/evening/community'
 import { expectToSee, keepScreen, tap, typeInto } from '#tests/e2e/evening/in-sight'
-import { button, expectToRead, type Person, press, propose, untilSaved } from '#tests/e2e/evening/people'
+import { button, expectToRead, press, propose, untilSaved, type WithLaptop } from '#tests/e2e/evening/people'
 import { type Evening, test } from '#tests/e2e/evening/setup'
 import { answerField, choosePhase } from '#tests/e2e/support/board-page'
 import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
@@ -29,13 +29,13 @@ async function expectTitlesAtOneHeight(page: Page) {
 }
 
 test('a young community’s site speaks with its own words', async ({ evening }) => {
-  const olga = await evening.aPerson('Olga')
+  const olga = await evening.withLaptop('Olga')
   const { laptop } = olga
   const visitor = await evening.aPhone()
   const main = visitor.getByRole('main')
 
   await test.step('on day one, home has the name, the host and a way to be invited', async () => {
-    await startCommunity(olga, laptop)
+    await startCommunity(evening.site, olga)
     await visitor.goto('/next')
     expect(new URL(visitor.url()).pathname).toBe(paths.home())
 
@@ -164,13 +164,13 @@ test('a young community’s site speaks with its own words', async ({ evening })
 })
 
 /** Ana proposes, votes and writes. Bo only listens until the next morning. */
-type Three = { evening: Evening; olga: Person; ana: Page; bo: Page; boardPath: string }
+type Three = { evening: Evening; olga: WithLaptop; ana: Page; bo: Page; boardPath: string }
 
 const onEventDay = (time: string) => new Date(`${secondThursdayOf('01')}T${time}Z`)
 const [backups, replicas] = ['Backups & "restores"', 'How far may a replica lag?']
 
 async function meetAsThree({ evening, olga: { laptop }, ana, bo, boardPath }: Three) {
-  await evening.clock.startDay(onEventDay('08:05'))
+  await evening.clock.jumpTo(onEventDay('08:05'))
   for (const [name, phone] of Object.entries({ Ana: ana, Bo: bo })) {
     await phone.goto(boardPath)
     await joinBoardAs(phone, name)
@@ -198,7 +198,7 @@ async function forgetToClose({ evening, olga, ana, bo, boardPath }: Three) {
   const eventId = await eventIdOf(olga.laptop)
   for (const device of [olga.laptop, ana, bo]) await device.goto('about:blank')
 
-  await evening.clock.startDay(new Date(+onEventDay('07:00') + 86_400_000))
+  await evening.clock.jumpTo(new Date(+onEventDay('07:00') + 86_400_000))
   await olga.mail(/^Draft of the notes/)
   await expectDraft(olga.laptop, eventId).toMatch(/Restore one every Friday.*replica lag\?\s+\*1 vote, 5 minutes/s)
 

@@ -10,6 +10,7 @@ import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
 import { everyMail, sendMail } from '#tests/support/mail/every-mail'
 import { insert, makeWorld, type Site, type World } from '#tests/support/roles/world'
 import { OwnSite } from '#tests/support/sites/own-site'
+import { copySample } from '#tests/support/sites/seeded-folder'
 import { linksOf, type SentMail } from '#tests/support/sites/site'
 import { inGerman } from '#tests/support/translation/in-german'
 
@@ -43,19 +44,21 @@ const buttonsOfPages: Record<string, string[]> = {
 }
 
 let own: OwnSite
+let database: Awaited<ReturnType<OwnSite['database']>>
 let site: Site
 let world: World
 let links: { kind: string; url: URL }[]
 
 test.beforeAll(async () => {
-  own = await OwnSite.startWithSample('links')
-  await own.rows(`UPDATE "Site" SET language = 'de-DE'`)
+  own = await OwnSite.prepare('links')
+  await copySample(own.folder)
+  database = await own.database()
+  const client = new Pool({ connectionString: database.url, max: 1 })
   // The site reads its language when it starts.
-  await own.stop()
+  await client.query(`UPDATE "Site" SET language = 'de-DE'`)
   await own.start()
 
   const read = (name: string) => readFileSync(join(own.folder, name), 'utf8')
-  const client = new Pool({ connectionString: (await own.database()).url, max: 1 })
   site = { client, base: own.url, secret: read('secret'), instance: read('id') }
   world = await makeWorld(site)
 
@@ -74,6 +77,7 @@ test.beforeAll(async () => {
 
 test.afterAll(async () => {
   await site.client.end()
+  await database.stop()
   await own.remove()
 })
 
@@ -143,14 +147,34 @@ const fieldsAboveButtons = (page: Page) =>
 const buttonsStick = (page: Page) =>
   page.locator('.sticky-buttons').evaluate((buttons) => getComputedStyle(buttons).position === 'sticky')
 
-/** Opens each link in a browser without cookies, and describes what is out of sight. */
+/** A page's HTML without what has no bearing on its layout: scripts, addresses, values, ids and the dots of a QR code. */
+function layoutOf(html: string): string {
+  return html
+    .replace(/^.*?<body|<script.*?<\/script>/gs, '')
+    .replace(/ (?:href|action|formAction|src|value|nonce|d)="[^"]*"/g, '')
+    .replace(/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g, '')
+}
+
+/** Many emails lead to the same page for another person. Reads every link, and keeps one for each layout. */
+async function oneForEachLayout(page: Page, some: typeof links): Promise<typeof links> {
+  const byLayout = new Map<string, (typeof links)[number]>()
+  for (const link of some) {
+    await page.context().clearCookies()
+    const answer = await page.request.get(link.url.href, { headers: { accept: 'text/html' } })
+    expect(answer.status(), link.kind).toBe(200)
+    byLayout.set([pageKindOf(link.url), link.url.hash, layoutOf(await answer.text())].join(), link)
+  }
+  return [...byLayout.values()]
+}
+
+/** Opens the links in a browser without cookies, and describes what is out of sight. */
 async function findHiddenButtons(page: Page, some: typeof links): Promise<string[]> {
   const findings: string[] = []
-  for (const { kind, url } of some) {
+  for (const { kind, url } of await oneForEachLayout(page, some)) {
     await page.context().clearCookies()
     // A link that differs only by its fragment would not load the page again.
-    await page.goto('about:blank')
-    expect((await page.goto(url.href))?.status(), kind).toBe(200)
+    if (url.hash) await page.goto('about:blank')
+    await page.goto(url.href)
 
     if ((await fieldsAboveButtons(page).count()) > 0) {
       if (await buttonsStick(page)) findings.push(`${kind}, /${pageKindOf(url)}: the buttons can cover a field`)

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { openSync } from 'node:fs'
 import { type IncomingMessage, request } from 'node:http'
-import { type APIRequestContext, expect, type Page } from '@playwright/test'
+import { type APIRequestContext, expect } from '@playwright/test'
 import { Client } from 'pg'
 import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
@@ -11,19 +11,16 @@ import { signInByApi } from '#tests/support/sites/site'
 
 let site: OwnSite
 let moderator: APIRequestContext
-let guest: Page
 
 test.describe.configure({ mode: 'serial' })
-test.beforeAll(async ({ browser, playwright }) => {
+test.beforeAll(async ({ playwright }) => {
   // These tests make the site fail, so its errors go to a file.
   site = await OwnSite.startWithSample('restart', undefined, openSync('tests/.results/restart.log', 'w'))
   moderator = await playwright.request.newContext({ baseURL: site.url })
   await signInByApi(moderator, 'organizer')
-  guest = await browser.newPage({ baseURL: site.url })
 })
 test.afterAll(async () => {
   await moderator.dispose()
-  await guest.close()
   await site.remove()
 })
 
@@ -33,54 +30,56 @@ const commands = async (boardId: string, type: string) =>
 const endsAt = async (boardId: string) =>
   (await site.rows<{ at: Date | null }>('SELECT "timeboxEndsAt" AS at FROM "Board" WHERE id = $1', boardId))[0]?.at
 
-for (const [how, signal] of [
-  ['a kill', 'SIGKILL'],
-  ['a graceful stop', 'SIGTERM'],
-] as const) {
-  test(`${how} during an event keeps the unsent note and the end of the timebox`, async () => {
-    const { id, slug } = await site.meeting(`A timebox and ${how}`)
-    // Online, the vote would stop waiting for both people if the restart took a minute.
-    await site.rows(`UPDATE "Event" SET mode = 'in-person', place = 'Room 1' WHERE id = $1`, id)
-    const send = async (command: object) => {
-      const answer = await moderator.post(`/api/boards/${id}/commands`, { data: { id: newId(), ...command } })
-      expect(answer.status()).toBe(200)
-    }
-    const topicId = newId()
-    await send({ id: topicId, type: 'propose', title: 'Who owns the clock?' })
-    await send({ type: 'set-phase', phase: 'discussing' })
-    await guest.request.post(`/api/boards/${id}/participants`, { data: { id: newId(), name: 'Grace' } })
-    await guest.goto(`/events/${slug}/board`)
-    await expect(guest.locator('.connection.on')).toBeVisible()
-    // Who was connected is saved every ten seconds.
-    const seen = () => site.rows('SELECT 1 FROM "Participant" WHERE "boardId" = $1 AND "seenAt" IS NOT NULL', id)
-    await expect.poll(async () => (await seen()).length, { timeout: 30_000 }).toBe(1)
-    await site.rows(
-      'UPDATE "Board" SET ladder = ARRAY[5, 180], "romanVoteSeconds" = 0, version = version + 1 WHERE id = $1',
-      id,
-    )
-    await send({ type: 'start-topic', topicId })
-    const note = guest.getByLabel('Add a note to Who owns the clock?')
-    await note.fill('Nobody does.')
-    const end = await endsAt(id)
-    expect(end).toEqual(expect.any(Date))
-
-    expect(await site.stop(signal)).toBe(signal === 'SIGTERM' ? 0 : null)
-    expect(await endsAt(id)).toEqual(end)
-    await note.press('Enter')
-    // The note is shown at once and waits to be sent, with its original id.
-    await expect(guest.getByText('Nobody does.')).toBeVisible()
-    await expect(guest.locator('.connection.away')).toContainText('1 change waiting')
-
-    await site.start()
-    await expect(guest.locator('.connection.on')).toBeVisible({ timeout: 30_000 })
-    await expect.poll(() => commands(id, 'add-line')).toBe(1)
-    await expect(guest.getByText('Nobody does.')).toBeVisible()
-    expect(await site.rows('SELECT 1 FROM "Line" WHERE "boardId" = $1', id)).toHaveLength(1)
-    await expect(guest.getByText('0 of 2 voted, 2 more needed')).toBeVisible({ timeout: 30_000 })
-    expect(await site.rows('SELECT 1 FROM "Round" WHERE "boardId" = $1', id)).toHaveLength(1)
-    expect(await commands(id, 'time-up')).toBe(1)
-  })
+async function moderate(boardId: string, command: object): Promise<string> {
+  const id = newId()
+  const answer = await moderator.post(`/api/boards/${boardId}/commands`, { data: { id, ...command } })
+  expect(answer.status()).toBe(200)
+  return id
 }
+
+/** Returns the id of the board's only topic, which has not started yet. */
+async function startDiscussion(boardId: string): Promise<string> {
+  const topicId = await moderate(boardId, { type: 'propose', title: 'Who owns the clock?' })
+  await moderate(boardId, { type: 'set-phase', phase: 'discussing' })
+  return topicId
+}
+
+test('a kill during an event keeps the unsent note and the end of the timebox', async ({ browser }) => {
+  const { id, slug } = await site.meeting('A timebox and a kill')
+  // Online, the vote would stop waiting for both people if the restart took a minute.
+  await site.rows(`UPDATE "Event" SET mode = 'in-person', place = 'Room 1' WHERE id = $1`, id)
+  const topicId = await startDiscussion(id)
+
+  await using guest = await browser.newPage({ baseURL: site.url })
+  await guest.request.post(`/api/boards/${id}/participants`, { data: { id: newId(), name: 'Grace' } })
+  await guest.goto(`/events/${slug}/board`)
+  await expect(guest.locator('.connection.on')).toBeVisible()
+  await site.rows(
+    'UPDATE "Board" SET ladder = ARRAY[5, 180], "romanVoteSeconds" = 0, version = version + 1 WHERE id = $1',
+    id,
+  )
+  await moderate(id, { type: 'start-topic', topicId })
+  const note = guest.getByLabel('Add a note to Who owns the clock?')
+  await note.fill('Nobody does.')
+  const end = await endsAt(id)
+  expect(end).toEqual(expect.any(Date))
+
+  expect(await site.stop('SIGKILL')).toBeNull()
+  expect(await endsAt(id)).toEqual(end)
+  await note.press('Enter')
+  // The note is shown at once and waits to be sent, with its original id.
+  await expect(guest.getByText('Nobody does.')).toBeVisible()
+  await expect(guest.locator('.connection.away')).toContainText('1 change waiting')
+
+  await site.start()
+  await expect(guest.locator('.connection.on')).toBeVisible({ timeout: 30_000 })
+  await expect.poll(() => commands(id, 'add-line')).toBe(1)
+  await expect(guest.getByText('Nobody does.')).toBeVisible()
+  expect(await site.rows('SELECT 1 FROM "Line" WHERE "boardId" = $1', id)).toHaveLength(1)
+  await expect(guest.getByText('0 of 2 voted, 2 more needed')).toBeVisible({ timeout: 30_000 })
+  expect(await site.rows('SELECT 1 FROM "Round" WHERE "boardId" = $1', id)).toHaveLength(1)
+  expect(await commands(id, 'time-up')).toBe(1)
+})
 
 test('a page that loses the database while rendering answers 503 with its own text', async () => {
   const database = await site.database()
@@ -118,8 +117,11 @@ test('a page that loses the database while rendering answers 503 with its own te
   expect((await fetch(`${site.url}/events`)).status).toBe(200)
 })
 
-test('a graceful stop ends streams, answers open requests and finishes the running job', async () => {
+test('a graceful stop ends streams, answers open requests, finishes the running job and keeps the timebox', async () => {
   const { id: boardId } = await site.meeting('A meeting and a stream')
+  await moderate(boardId, { type: 'start-topic', topicId: await startDiscussion(boardId) })
+  const end = await endsAt(boardId)
+  expect(end).toEqual(expect.any(Date))
 
   // A running job: its mail waits for the mailbox table, which this test has locked.
   const database = await site.database()
@@ -155,8 +157,9 @@ test('a graceful stop ends streams, answers open requests and finishes the runni
   await holder.query('COMMIT')
   expect(await ended).toBe(0)
   await holder.end()
-  await database.stop()
+  expect(await endsAt(boardId)).toEqual(end)
   expect(await site.rows(`SELECT 1 FROM "LocalMail" WHERE recipient = 'grace@example.org'`)).toHaveLength(1)
   // A job that was added in the meantime has not started: it waits for the next worker.
   expect(await jobs()).toEqual([{ by: null }])
+  await database.stop()
 })

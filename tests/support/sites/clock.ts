@@ -5,12 +5,23 @@ import type { BrowserContext } from '@playwright/test'
 import { fakeTimeEnv } from '#tests/commands/testing/clock'
 import type { OwnSite } from '#tests/support/sites/own-site'
 
-/** One clock for a site, its database and the browsers. It only goes forward, and no stored time is changed. */
+/** After a jump, the worker would go through the schedule of each skipped minute. After an error, it starts from the present. */
+const refuseMissedSchedulesSql = `
+  CREATE OR REPLACE FUNCTION refuse_missed_schedule() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+    RAISE 'The clock has jumped past this schedule.';
+  END $$;
+  CREATE OR REPLACE TRIGGER refuse_missed_schedule BEFORE INSERT ON graphile_worker._private_jobs FOR EACH ROW
+    WHEN (NEW.key LIKE 'schedule:%' AND NEW.run_at < now() - interval '3 hours') EXECUTE FUNCTION refuse_missed_schedule()`
+
+/** The schedule would run these within five minutes. */
+const runScheduledJobsSql = `SELECT graphile_worker.add_job('remind-guests'), graphile_worker.add_job('close-boards-left-open')`
+
+/** One clock for a site, its database and the browsers. No stored time is changed. */
 export class Clock {
   readonly #site: OwnSite
   readonly #libfaketime: string
   readonly #file: string
-  readonly #browsers: BrowserContext[] = []
+  readonly #browsers = new Set<BrowserContext>()
   #aheadMs = 0
 
   constructor(site: OwnSite, libfaketime: string) {
@@ -22,10 +33,11 @@ export class Clock {
 
   async add(browser: BrowserContext): Promise<void> {
     await browser.clock.install({ time: Date.now() + this.#aheadMs })
-    this.#browsers.push(browser)
+    this.#browsers.add(browser)
+    browser.on('close', () => this.#browsers.delete(browser))
   }
 
-  /** Starts the site on another day. A running worker would go through the schedule of each skipped minute. */
+  /** Starts the site at this moment, or restarts it. That takes seconds, so prefer `jumpTo` while it runs. */
   async startDay(moment: Date): Promise<void> {
     await this.#site.stop()
     this.#runSiteFrom(moment)
@@ -36,16 +48,18 @@ export class Clock {
       FAKETIME_NO_CACHE: '1',
       FAKETIME_FMT: '%s',
     })
+    await this.#site.rows(refuseMissedSchedulesSql)
 
-    this.#aheadMs = +moment - Date.now()
-    await Promise.all(this.#browsers.map(({ clock }) => clock.setSystemTime(moment)))
-
-    // The schedule would run these within five minutes.
-    await this.#site.rows(`SELECT graphile_worker.add_job('remind-guests')`)
-    await this.#site.rows(`SELECT graphile_worker.add_job('close-boards-left-open')`)
+    await this.#beginDay(moment)
   }
 
-  /** Skips ahead while the site runs and pages stay open. */
+  /** Moves the running site to another day, and sends what is due there. No timer of an open page fires. */
+  async jumpTo(moment: Date): Promise<void> {
+    this.#runSiteFrom(moment)
+    await this.#beginDay(moment)
+  }
+
+  /** Skips ahead within an evening. The timers of open pages fire. */
   async skipTo(moment: Date): Promise<void> {
     this.#runSiteFrom(moment)
     await this.#skipBrowsersTo(moment)
@@ -61,10 +75,16 @@ export class Clock {
     rmSync(this.#file, { force: true })
   }
 
+  async #beginDay(moment: Date): Promise<void> {
+    this.#aheadMs = +moment - Date.now()
+    await Promise.all([...this.#browsers].map(({ clock }) => clock.setSystemTime(moment)))
+    await this.#site.rows(runScheduledJobsSql)
+  }
+
   async #skipBrowsersTo(moment: Date): Promise<void> {
     const skippedMs = Math.max(0, +moment - Date.now() - this.#aheadMs)
     this.#aheadMs += skippedMs
-    await Promise.all(this.#browsers.map(({ clock }) => clock.fastForward(skippedMs)))
+    await Promise.all([...this.#browsers].map(({ clock }) => clock.fastForward(skippedMs)))
   }
 
   #runSiteFrom(moment: Date): void {
