@@ -23,8 +23,7 @@ const baseURL = `http://127.0.0.1:${port}`
 const scripts = '--js-flags=--no-opt --no-maglev --single-threaded-gc'
 
 /** These change shared state, such as the site's settings, so they run after the others, one by one. */
-const runsAlone = (file: string) =>
-  /^(?:mentions|short-timeboxes|topics-message-and-shown-names)\./.test(basename(file))
+const runsAlone = (file: string) => /^(?:mentions|short-timeboxes)\./.test(basename(file))
 /** This reads the log of the whole run, in both tiers and in each shard. */
 const last = 'log.spec.ts'
 
@@ -70,10 +69,10 @@ export default defineConfig({
     { name: 'alone', testMatch: files.filter(runsAlone), workers: 1 },
     { name: 'last', testMatch: [last], workers: 1 },
   ],
-  // The production build, with an empty data folder of its own.
+  // The production build, with a data folder of its own.
   webServer: {
     // log.spec.ts reads this log at the end.
-    command: `"${process.execPath}" lib/cli/start.ts > "${siteLog}" 2>&1`,
+    command: `"${process.execPath}" tests/e2e/support/start-site.ts > "${siteLog}" 2>&1`,
     url: `${baseURL}/api/health`,
     timeout: 240_000,
     env: {

@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { stopPostmaster } from '#lib/db/embedded/postmaster'
 import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
+import { copySample } from '#tests/support/sites/seeded-folder'
 
 /** A separate PostgreSQL that can be restarted while in use. Committed data must survive. */
 export class OwnDatabase {
@@ -12,7 +13,9 @@ export class OwnDatabase {
     this.#running = running
   }
 
+  /** Starts it in a new data folder, with the sample community. */
   static async start(folder: string): Promise<OwnDatabase> {
+    await copySample(folder)
     return new OwnDatabase(folder, await startEmbeddedPostgres(folder))
   }
 

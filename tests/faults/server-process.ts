@@ -4,6 +4,7 @@ import { openSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { root } from '#lib/cli/command/data-folder'
+import { compileCacheEnv, siteArguments } from '#tests/support/sites/start-program'
 
 /** Time in ms for a process to start, and to stop, with room for a busy machine. */
 const READY_MS = 90_000
@@ -24,7 +25,7 @@ export class ServerProcess {
     this.port = port
     this.#log = join(folder, `process-${port}.log`)
     const own = { PORT: String(port), HOST: '127.0.0.1', DATABASE_URL: databaseUrl, QUORUM_DATA: folder }
-    this.#env = { ...process.env, LOG_LEVEL: 'error', ...settings, ...own }
+    this.#env = { ...process.env, ...compileCacheEnv(), LOG_LEVEL: 'error', ...settings, ...own }
   }
 
   get url(): string {
@@ -40,8 +41,7 @@ export class ServerProcess {
     const end = Date.now() + READY_MS
     while (Date.now() < end) {
       const log = openSync(this.#log, 'a')
-      const args = ['--disable-warning=ExperimentalWarning', 'lib/cli/start.ts']
-      const child = spawn(process.execPath, args, { cwd: root, env: this.#env, stdio: ['ignore', log, log] })
+      const child = spawn(process.execPath, siteArguments, { cwd: root, env: this.#env, stdio: ['ignore', log, log] })
       this.#child = child
       while (lives(child) && Date.now() < end) {
         if (await answers(this.url)) {

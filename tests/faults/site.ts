@@ -35,7 +35,6 @@ export async function openSite(stops: Lifecycle, keep: boolean): Promise<Site> {
   await stops.open(async () => undefined, disconnect)
   const open = async () => new ServerProcess(await freePort(), folder, database.url)
   const [one, two] = [await open(), await open()]
-  // In sequence, because the first one migrates the database and loads the sample.
   for (const server of [one, two])
     await stops.open(
       async () => server.start(),

@@ -9,7 +9,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { OwnSite } from '#tests/support/sites/own-site'
+import { copyMigrated } from '#tests/support/sites/seeded-folder'
 import { awaitMail, linkTo, signInByApi } from '#tests/support/sites/site'
+import { compileCacheEnv } from '#tests/support/sites/start-program'
 import { type TextKind, textKinds, typedText } from '#tests/support/text/typed-text'
 
 // Each kind of text goes the whole way, through the routes: event, RSVP, email, calendar, board, notes, topic, library, tag,
@@ -40,7 +42,8 @@ const servers: OwnSite[] = []
 async function anEmptySite(): Promise<Site> {
   const server = await OwnSite.prepare('journey', () => ({ ORGANIZER_EMAIL: 'olga@example.org' }))
   servers.push(server)
-  const env = { ...process.env, QUORUM_DATA: server.folder }
+  await copyMigrated(server.folder)
+  const env = { ...process.env, ...compileCacheEnv(), QUORUM_DATA: server.folder }
   await promisify(execFile)(process.execPath, ['lib/cli/seed.ts', '--empty', community], { env })
   await server.start()
   const client = () => request.newContext({ baseURL: server.url })

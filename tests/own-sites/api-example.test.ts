@@ -4,11 +4,10 @@ import { promisify } from 'node:util'
 import { request } from '@playwright/test'
 import { expect, it, onTestFinished } from 'vitest'
 import { newId } from '#lib/ids'
-import { fakeTimeEnv, findLibfaketime } from '#tests/commands/testing/clock'
 import { installWithApt } from '#tests/commands/testing/debian'
+import { timesInUtc } from '#tests/support/community/meeting'
 import { hasProgram, needs } from '#tests/support/runner/needs'
 import { OwnSite } from '#tests/support/sites/own-site'
-import { copySample } from '#tests/support/sites/seeded-folder'
 
 // The steps that open docs/api.md. They start the discussion of one of the sample's events, so each run has its own site.
 
@@ -19,7 +18,6 @@ const missing = ['curl', 'jq', 'zsh'].filter((program) => !hasProgram(program))
 if (missing.length > 0) await installWithApt(missing)
 
 const hasTools = hasProgram('curl') && hasProgram('jq')
-const libfaketime = await findLibfaketime()
 
 it('has no `#` or `!`, which mean something else at a prompt than in a script', () => {
   expect(steps).not.toMatch(/[#!]/)
@@ -32,33 +30,32 @@ it('works in bash, after the tour has closed the next event’s board', needs('c
   await expectEffects(site, await runSteps('bash', site))
 })
 
-it(
-  'works in zsh, during the next event',
-  needs('curl, jq, zsh and faketime', hasTools && hasProgram('zsh') && libfaketime),
-  async () => {
-    const { site, event } = await startSample()
-    await site.stop()
-    // A site that stops waits only briefly for its database, which must not keep the old clock.
-    await (await site.database()).stop()
-    await site.start(fakeTimeEnv(libfaketime ?? '', new Date(event.startsAt.getTime() + 600_000)))
+it('works in zsh, during the next event', needs('curl, jq and zsh', hasTools && hasProgram('zsh')), async () => {
+  const { site, event } = await startSample()
+  await beginNow(site, event.id)
 
-    await expectEffects(site, await runSteps('zsh', site))
-  },
-)
+  await expectEffects(site, await runSteps('zsh', site))
+})
 
 /** A new site with the sample, and its next event. */
 async function startSample() {
-  const site = await OwnSite.prepare('api-example')
+  const site = await OwnSite.startWithSample('api-example')
   onTestFinished(() => site.remove())
-  await copySample(site.folder)
-  await site.start()
 
-  const [event] = await site.rows<{ id: string; startsAt: Date }>(
-    'SELECT "id", "startsAt" FROM "Event" WHERE "startsAt" > now() ORDER BY "startsAt" LIMIT 1',
+  const [event] = await site.rows<{ id: string }>(
+    'SELECT "id" FROM "Event" WHERE "startsAt" > now() ORDER BY "startsAt" LIMIT 1',
   )
   if (!event) throw new Error('The sample has no upcoming event.')
 
   return { site, event }
+}
+
+/** Moves an event, so that it began ten minutes ago. */
+async function beginNow(site: OwnSite, eventId: string): Promise<void> {
+  const times = timesInUtc(new Date(Date.now() - 600_000), 3_600_000)
+  const columns = Object.keys(times).map((column, at) => `"${column}" = $${at + 2}`)
+
+  await site.rows(`UPDATE "Event" SET ${columns.join(', ')} WHERE "id" = $1`, eventId, ...Object.values(times))
 }
 
 async function closeBoardAndPublishNotes(site: OwnSite, eventId: string): Promise<void> {

@@ -11,6 +11,7 @@ import { chromiumArgs, findChromium } from '#tests/support/browser/chromium'
 import { type DatabaseRelay, startDatabaseRelay } from '#tests/support/database/database-relay'
 import { hasProgram, needs } from '#tests/support/runner/needs'
 import { OwnSite } from '#tests/support/sites/own-site'
+import { copySample } from '#tests/support/sites/seeded-folder'
 import { signInByApi } from '#tests/support/sites/site'
 
 // A database that neither answers nor closes its connections.
@@ -29,6 +30,7 @@ type PageRequest = { path: string; headers?: Record<string, string> }
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'quorum-frozen-'))
+  await copySample(folder)
   database = await startEmbeddedPostgres(folder, { durable: false })
   relay = await startDatabaseRelay(database.url)
 

@@ -1,14 +1,34 @@
 import { randomUUID } from 'node:crypto'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { OwnDatabase } from '#tests/faults/own-database'
 import { ServerProcess } from '#tests/faults/server-process'
 import { meetingRow } from '#tests/support/community/meeting'
 import { insertion, rowsOf } from '#tests/support/database/rows'
-import { startSmtp } from '#tests/support/mail/smtp'
+import { type SmtpServer, startSmtp } from '#tests/support/mail/smtp'
 import { freePort } from '#tests/support/network/ports'
 import { makeSiteFolder, removeSiteFolder } from '#tests/support/sites/site-folder'
 
 const hour = 3_600_000
+
+const stack = new AsyncDisposableStack()
+let smtp: SmtpServer
+let database: OwnDatabase
+let server: ServerProcess
+
+beforeAll(async () => {
+  smtp = stack.adopt(await startSmtp(), (started) => started.close())
+  const folder = stack.adopt(await makeSiteFolder('mail-faults-'), removeSiteFolder)
+  database = stack.adopt(await OwnDatabase.start(folder), (started) => started.stop())
+  const settings = { MAIL_URL: `${smtp.url}?socketTimeout=1000`, MAIL_RATE: '100' }
+  server = new ServerProcess(await freePort(), folder, database.url, settings)
+  stack.defer(() => server.stop())
+  await server.start()
+})
+
+afterAll(() => stack.disposeAsync())
+
+const rows = <T>(text: string, ...values: unknown[]) => rowsOf<T>(database.url, text, values)
+const insert = (table: string, row: Record<string, unknown>) => rowsOf(database.url, ...insertion(table, row))
 
 /** What goes wrong with the emails to some of the guests, by the number in their address. */
 const troubles = [
@@ -26,9 +46,8 @@ const troubleOf = (address: string): Trouble => troubles[Number(/\d+/.exec(addre
 /** For these addresses, the mail server gives up for good. */
 const isLost = (address: string) => /^refused/.test(troubleOf(address) ?? '')
 
-/** A mail server with these troubles. Most pass after the first try. `taken` has the headers of each accepted email. */
-async function startMoodyServer() {
-  const smtp = await startSmtp()
+/** Gives the mail server these troubles. Most pass after the first try. Returns the growing list of accepted emails. */
+function causeTroubles() {
   const taken: { to: string; id: string; subject: string }[] = []
   const tries = new Map<string, number>()
   const header = (text: string, name: string) => new RegExp(`^${name}: (.*)$`, 'im').exec(text)?.[1]?.trim() ?? ''
@@ -49,23 +68,38 @@ async function startMoodyServer() {
     taken.push({ to, id: header(text, 'Message-ID'), subject: header(text, 'Subject') })
     return trouble === 'taken-then-dropped' && first ? null : '250 taken'
   }
-  return { smtp, taken }
+  return taken
 }
 
-test('delivers emails to many guests while the mail server, the worker and the database fail', async () => {
-  const { smtp, taken } = await startMoodyServer()
-  onTestFinished(smtp.close)
-  const folder = await makeSiteFolder('mail-faults-')
-  onTestFinished(() => removeSiteFolder(folder))
-  const database = await OwnDatabase.start(folder)
-  onTestFinished(() => database.stop())
-  const settings = { MAIL_URL: `${smtp.url}?socketTimeout=1000`, MAIL_RATE: '100' }
-  const server = new ServerProcess(await freePort(), folder, database.url, settings)
-  onTestFinished(() => server.stop())
-  await server.start()
+test('says on each page that promises an email that the mail server fails, until it works again', async () => {
+  const event = meetingRow({ startsAt: new Date(Date.now() + 48 * hour), endsAt: new Date(Date.now() + 49 * hour) })
+  await insert('Event', event)
+  const eventPath = `/events/${event.slug}`
+  const pages = [
+    eventPath,
+    `${eventPath}?sent=1`,
+    '/sign-in',
+    '/subscribe?said=sent',
+    '/get-involved/volunteer?said=sent',
+  ]
+  const read = async (path: string) => (await fetch(server.url + path)).text()
+  const subscribe = async (email: string) =>
+    (await fetch(`${server.url}/api/subscriptions`, { method: 'POST', body: new URLSearchParams({ email }) })).text()
+  const notice = 'Our emails aren’t going out right now.'
+  for (const path of pages) expect(await read(path)).not.toContain(notice)
 
-  const rows = <T>(text: string, ...values: unknown[]) => rowsOf<T>(database.url, text, values)
-  const insert = (table: string, row: Record<string, unknown>) => rowsOf(database.url, ...insertion(table, row))
+  smtp.replies.message = '550 5.4.5 Daily sending quota exceeded'
+  await subscribe('ana@example.org')
+  for (const path of pages) await expect.poll(() => read(path), { timeout: 60_000 }).toContain(notice)
+  expect(await read('/sign-in')).toContain('Ask for a new code later.')
+
+  smtp.replies.message = '250 taken'
+  await subscribe('ben@example.org')
+  for (const path of pages) await expect.poll(() => read(path), { timeout: 60_000 }).not.toContain(notice)
+}, 300_000)
+
+test('delivers emails to many guests while the mail server, the worker and the database fail', async () => {
+  const taken = causeTroubles()
   const addJob = (task: string, payload: object) =>
     rows('SELECT graphile_worker.add_job($1, $2::json)', task, JSON.stringify(payload))
   let guests = 0
@@ -112,10 +146,12 @@ test('delivers emails to many guests while the mail server, the worker and the d
     SELECT (SELECT count(*)::int FROM "OutgoingMail"
              WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND "droppedAt" IS NULL) AS mails,
            (SELECT count(*)::int FROM graphile_worker.jobs WHERE task_identifier = 'send-mail') AS jobs`
-  await vi.waitFor(async () => expect(await rows(unsettled)).toEqual([{ mails: 0, jobs: 0 }]), {
-    timeout: 300_000,
-    interval: 1_000,
-  })
+  const skipPauses = `UPDATE graphile_worker._private_jobs SET run_at = now() WHERE key LIKE 'mail:%' AND locked_at IS NULL`
+  const stillUnsettled = async () => {
+    await rows(skipPauses)
+    return rows(unsettled)
+  }
+  await expect.poll(stillUnsettled, { timeout: 300_000, interval: 500 }).toEqual([{ mails: 0, jobs: 0 }])
 
   type Mail = { id: string; recipient: string; kind: string; sentAt: Date | null; lastError: string | null }
   const mails = await rows<Mail>(`SELECT * FROM "OutgoingMail" WHERE "recipient" LIKE 'guest-%'`)
@@ -139,40 +175,3 @@ test('delivers emails to many guests while the mail server, the worker and the d
   }
   expect(taken.length, 'some arrive twice').toBeGreaterThan(received.size)
 }, 600_000)
-
-test('says on each page that promises an email that the mail server fails, until it works again', async () => {
-  const smtp = await startSmtp()
-  onTestFinished(smtp.close)
-  const folder = await makeSiteFolder('mail-outage-')
-  onTestFinished(() => removeSiteFolder(folder))
-  const database = await OwnDatabase.start(folder)
-  onTestFinished(() => database.stop())
-  const server = new ServerProcess(await freePort(), folder, database.url, { MAIL_URL: smtp.url })
-  onTestFinished(() => server.stop())
-  await server.start()
-
-  const event = meetingRow({ startsAt: new Date(Date.now() + 48 * hour), endsAt: new Date(Date.now() + 49 * hour) })
-  await rowsOf(database.url, ...insertion('Event', event))
-  const eventPath = `/events/${event.slug}`
-  const pages = [
-    eventPath,
-    `${eventPath}?sent=1`,
-    '/sign-in',
-    '/subscribe?said=sent',
-    '/get-involved/volunteer?said=sent',
-  ]
-  const read = async (path: string) => (await fetch(server.url + path)).text()
-  const subscribe = async (email: string) =>
-    (await fetch(`${server.url}/api/subscriptions`, { method: 'POST', body: new URLSearchParams({ email }) })).text()
-  const notice = 'Our emails aren’t going out right now.'
-  for (const path of pages) expect(await read(path)).not.toContain(notice)
-
-  smtp.replies.message = '550 5.4.5 Daily sending quota exceeded'
-  await subscribe('ana@example.org')
-  for (const path of pages) await expect.poll(() => read(path), { timeout: 60_000 }).toContain(notice)
-  expect(await read('/sign-in')).toContain('Ask for a new code later.')
-
-  smtp.replies.message = '250 taken'
-  await subscribe('ben@example.org')
-  for (const path of pages) await expect.poll(() => read(path), { timeout: 60_000 }).not.toContain(notice)
-}, 300_000)

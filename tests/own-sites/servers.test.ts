@@ -150,7 +150,7 @@ describe('two servers behind nginx, on one database', needs('nginx and PgBouncer
     writeFileSync(join(migration, 'migration.sql'), 'ALTER TABLE "Topic" ADD COLUMN "next" text')
     const upgrade = async (server: typeof first) => {
       expect(await server.stop()).toBe(0)
-      await server.start({ NODE_OPTIONS: next.nodeOptions }, next.folder)
+      await server.start(next.nodeEnv, next.folder)
     }
     // Stopped before their folder is deleted.
     stack.defer(async () => void (await Promise.all([first.stop(), second.stop()])))

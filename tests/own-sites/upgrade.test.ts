@@ -8,6 +8,7 @@ import { currentBuildFolder } from '#lib/cli/serve/build'
 import { commandLineOfSite, environmentOfSite } from '#tests/own-sites/support/command-line'
 import { runningClone } from '#tests/own-sites/support/running-clone'
 import { untilAnswers } from '#tests/support/sites/answers'
+import { copySample } from '#tests/support/sites/seeded-folder'
 
 // Runs `npm start` while a site is running, in a separate clone. Its builds are copies, which saves a minute each; real
 // builds are covered by the other tests of this folder.
@@ -20,6 +21,7 @@ let site: ChildProcess
 
 beforeAll(async () => {
   clone = await runningClone()
+  await copySample(join(clone.folder, '.data', 'local'))
   site = clone.start('ignore')
   await untilAnswers(site, clone.url)
 })

@@ -1,10 +1,8 @@
 import type { APIRequestContext } from '@playwright/test'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { newProgram, siteUrl } from '#tests/site/support/shared-site'
-import { startSmtp } from '#tests/support/mail/smtp'
 import { askRaw } from '#tests/support/network/raw'
 import { knowSite } from '#tests/support/sites/known'
-import { OwnSite } from '#tests/support/sites/own-site'
 import { signInByApi } from '#tests/support/sites/site'
 
 let request: APIRequestContext
@@ -122,48 +120,4 @@ test('refuses foreign hosts, proxies and other sites in local mode', async () =>
       expect.soft((await askRaw(siteUrl, path, { headers })).status, `${path} ${JSON.stringify(headers)}`).toBe(status)
   const sent = { method: 'POST', headers: { ...json, 'x-forwarded-for': '192.0.2.7' }, body: '{"role":"organizer"}' }
   expect((await askRaw(siteUrl, '/api/local/sign-in', sent)).status).toBe(403)
-})
-
-test('sets Secure, host-only cookies on https, and hides local mode', async () => {
-  const smtp = await startSmtp()
-  const production = {
-    SITE_URL: 'https://meet.example.org',
-    NEXTAUTH_SECRET: 'a-key-for-tests-that-is-long-enough',
-    MAIL_URL: smtp.url,
-    MAIL_FROM: 'Coffee Chat <hello@example.org>',
-    ORGANIZER_EMAIL: 'organizer@example.org',
-    TRUST_PROXY: '127.0.0.1',
-  }
-  const site = await OwnSite.start('https', () => production)
-  try {
-    const proxied = { ...json, host: 'meet.example.org', 'x-forwarded-for': '192.0.2.7', 'x-forwarded-proto': 'https' }
-    const home = await askRaw(site.url, '/', { headers: proxied })
-    expect(home.headers['strict-transport-security']).toMatch(/max-age=\d{8}/)
-    expect(home.headers['content-security-policy']).toContain('upgrade-insecure-requests')
-    for (const path of ['/local/mail', '/local/sign-in/organizer', '/local/empty', '/api/local/mail'])
-      expect((await askRaw(site.url, path, { headers: proxied })).status, path).toBe(404)
-    const post = (path: string, body: object, cookie = '') =>
-      askRaw(site.url, path, { method: 'POST', headers: { ...proxied, cookie }, body: JSON.stringify(body) })
-    expect((await post('/api/local/sign-in', { role: 'organizer' })).status).toBe(404)
-    const asked = await post('/api/sign-in', { email: 'organizer@example.org' })
-    expect(asked.status).toBe(202)
-    await expect.poll(() => smtp.messages.length, { timeout: 15_000 }).toBeGreaterThan(0)
-    const mail = (smtp.messages[0] ?? '').replace(/=\r\n/g, '').replace(/=3D/g, '=')
-    const token = /https:\/\/meet\.example\.org\/sign-in\/link\/([\w.%-]+)/.exec(mail)?.[1] ?? ''
-    const shown = await askRaw(site.url, `/sign-in/link/${token}`, { headers: proxied })
-    expect(shown.headers).toMatchObject({ 'x-robots-tag': 'noindex', 'referrer-policy': 'same-origin' })
-    expect(shown.headers['cache-control']).toContain('no-store')
-    const entered = await post('/api/sign-in/link', { token: decodeURIComponent(token), name: 'Olga' })
-    expect(entered.status).toBe(200)
-    const lines = [asked, entered].flatMap(({ headers }) => headers['set-cookie'] ?? [])
-    expect(lines.length).toBeGreaterThanOrEqual(2)
-    for (const line of lines) {
-      expect(line).toMatch(/^__Host-quorum-/)
-      for (const flag of ['Path=/', 'HttpOnly', 'SameSite=Lax', 'Secure']) expect(line.split('; ')).toContain(flag)
-      expect(line).not.toMatch(/domain/i)
-    }
-  } finally {
-    await site.remove()
-    await smtp.close()
-  }
 })

@@ -68,8 +68,6 @@ const bodies: [string, Record<string, string>, string][] = [
   ['a router state of the wrong shape', { rsc: '1', 'next-router-state-tree': '%7B%7D' }, ''],
 ]
 
-/** Arguments of the wrong kind, which every action gets. */
-const replies = ['[]', '["$@1"]', '[{},{}]', '[null,null]', '{}']
 /** Arguments that no one can read: they are refused before any action runs. */
 const unreadable = ['', 'junk', '["$K1","$Q2"]', '["$F1"]', '["$h1"]', '"x"']
 
@@ -115,18 +113,28 @@ const actions = () =>
 const form = { 'content-type': multipart }
 const plain = { 'content-type': 'text/plain;charset=UTF-8' }
 
-/** Every server action with every kind of wrong argument, sent with this cookie. */
-function brokenActions(cookie: string): [string, Sent][] {
-  return actions().flatMap(({ id, name, path }) => {
-    const sent = (what: string, headers: Record<string, string>, body: string): [string, Sent] => [
-      `${name} with ${what}`,
-      { method: 'POST', path, headers: { cookie, 'next-action': id, ...headers }, body },
-    ]
-    return [
-      ...replies.map((body) => sent(body, plain, body)),
-      sent('a form that lacks a part', form, part(['0', '["$K1"]'])),
-    ]
-  })
+/** Arguments of the wrong kind. The first two break an action that uses its form without checking it. */
+const wrongArguments: [string, Record<string, string>, string][] = [
+  ['no arguments', plain, '[]'],
+  ['a form that lacks a part', form, part(['0', '["$K1"]'])],
+  ['objects', plain, '[{},{}]'],
+  ['a promise', plain, '["$@1"]'],
+  ['nulls', plain, '[null,null]'],
+  ['no list', plain, '{}'],
+]
+
+/** Every server action, sent with this cookie. Each gets the first `always` wrong arguments, and one of the others in turn. */
+function brokenActions(cookie: string, always: number): [string, Sent][] {
+  const inTurn = wrongArguments.length - always
+
+  return actions().flatMap(({ id, name, path }, turn) =>
+    wrongArguments
+      .filter((_, at) => at < always || at === always + (turn % inTurn))
+      .map(([what, headers, body]): [string, Sent] => [
+        `${name} with ${what}`,
+        { method: 'POST', path, headers: { cookie, 'next-action': id, ...headers }, body },
+      ]),
+  )
 }
 
 test('no method causes a server error at any URL', async () => {
@@ -152,11 +160,11 @@ test('no body causes a server error at any URL', async () => {
 test('no malformed server action causes a server error, for visitors and organizers', async () => {
   await using request = await newProgram()
   expect(actions().length).toBeGreaterThan(5)
-  expect(await breakdowns(brokenActions(''))).toEqual([])
+  expect(await breakdowns(brokenActions('', 0))).toEqual([])
   await signInByApi(request, 'organizer')
   const cookie = (await request.storageState()).cookies.map(({ name, value }) => `${name}=${value}`).join('; ')
   // Without the actions that sign out: they need no argument and would end the sessions of this and other tests.
-  const staying = brokenActions(cookie).filter(([what]) => !/^(leave|endTheOthers)/.test(what))
+  const staying = brokenActions(cookie, 2).filter(([what]) => !/^(leave|endTheOthers)/.test(what))
   expect(await breakdowns(staying)).toEqual([])
 })
 

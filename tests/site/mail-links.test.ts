@@ -1,4 +1,5 @@
 import { type APIRequestContext, chromium, type Page } from '@playwright/test'
+import { DomUtils, parseDocument } from 'htmlparser2'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { MailKind } from '#domains/mail/payload-and-template-types'
 import { mailTemplates } from '#domains/wire'
@@ -62,19 +63,30 @@ function addressesIn({ text, html, headers, attachments }: SentMail): string[] {
   return [...new Set(found)].filter((address) => new URL(address).origin === siteUrl)
 }
 
-/** Opens an address as a new visitor would, with scripts, but presses nothing. Returns its status. */
+/**
+ * Gets an address, and names the kind of its page: the address without its ids and tokens, and the page's buttons. Pages of one
+ * kind run the same scripts. Null for a file.
+ */
+async function kindOfPageAt(address: string): Promise<string | null> {
+  const answer = await fetch(address)
+  const text = await answer.text()
+  expect(answer.status, address).toBeLessThan(500)
+  if (!answer.headers.get('content-type')?.startsWith('text/html')) return null
+
+  const main = DomUtils.getElementsByTagName('main', parseDocument(text))
+  const buttons = DomUtils.getElementsByTagName('button', main).map((button) => DomUtils.textContent(button))
+  const shown = answer.url.includes('/sign-in?') ? answer.url : address
+  return [shown, ...new Set(buttons)].join(' ').replaceAll(/[\w.%~-]*\d[\w.%~-]*/g, '*')
+}
+
+/** Opens a page as a new visitor would, with scripts, but presses nothing. Returns its status. */
 async function openPage(page: Page, address: string): Promise<number> {
   await page.context().clearCookies()
-  try {
-    const answer = await page.goto(address)
-    // Scripts have run once the browser has nothing left to do.
-    await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)))
-    return answer?.status() ?? 0
-  } catch (error) {
-    // Calendar files are no pages.
-    if (String(error).includes('Download is starting')) return 200
-    throw error
-  }
+  const answer = await page.goto(address)
+  // Scripts have run once the browser has nothing left to do.
+  await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)))
+
+  return answer?.status() ?? 0
 }
 
 test('changes nothing when a scanner opens every link of every kind of email, also with scripts', async () => {
@@ -114,15 +126,21 @@ test('changes nothing when a scanner opens every link of every kind of email, al
     const page = await browser.newPage()
     await settled(site)
     const before = await fingerprint(database)
+    const opened = new Set<string>()
     // A few at a time, so that a failure says where to look.
     for (let at = 0; at < links.length; at += 6) {
       const some = links.slice(at, at + 6)
       for (const link of some) {
         expect((await scanner.head(link)).status(), link).toBeLessThan(500)
+        const kind = await kindOfPageAt(link)
+        if (kind === null || opened.has(kind)) continue
+
+        opened.add(kind)
         expect(await openPage(page, link), link).toBeLessThan(500)
       }
       expect(await fingerprint(database), some.join('\n')).toEqual(before)
     }
+    expect(opened.size).toBeGreaterThan(20)
   } finally {
     await Promise.all([browser.close(), scanner.dispose()])
     await leaveSite(site)

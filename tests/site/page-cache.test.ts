@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
-import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { pageTtlMs } from '#lib/http/cache/page-cache'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
@@ -165,7 +164,13 @@ test('after any change, and as time passes, each server’s kept page equals a f
     status: (pick) => set('status', ['published', 'published', 'cancelled', 'draft'][pick % 4]),
     tagline: (pick) => sql('UPDATE "Site" SET "tagline" = $1', `Tagline ${pick}`),
   }
-  const steps = fc.tuple(fc.constantFrom(...Object.keys(changes)), fc.nat(99), fc.boolean(), fc.boolean())
+  // Each kind of change, in an order in which it has something to change. What can be switched goes both ways.
+  const steps = [
+    ...['propose 0', 'vote 1', 'rsvp 1', 'rename 2', 'rule 0', 'rule 1', 'cancel 0', 'seats 5'],
+    ...['notesText 1', 'walkIn 1', 'notesTitle 1', 'resource 1', 'entry 1', 'notesText 4', 'entry 0', 'notes 0'],
+    ...['notes 1', 'tagline 1', 'status 2', 'status 3', 'status 0'],
+  ].map((step) => step.split(' '))
+  expect(new Set(steps.map(([change]) => change))).toEqual(new Set(Object.keys(changes)))
   const pages = ['/', '/events', `/events/${slug}`, '/notes', `/notes/${before.slug}`, '/resources']
   const different = new Map(pages.map((page) => [page, new Set<string>()]))
   const kept = new Map(pages.map((page) => [page, 0]))
@@ -189,10 +194,10 @@ test('after any change, and as time passes, each server’s kept page equals a f
     }
   }
   try {
-    const sample = await fc.sample(steps, { seed: Number(process.env.PROPERTY_SEED ?? 1), numRuns: 50 })
-    for (const [change, pick, dark, other] of sample) {
-      const init = { headers: { cookie: dark ? `quorum-${site.instance}-theme=dark` : '' } }
-      await compareAfter(`${change} ${pick}`, async () => changes[change]?.(pick), other ? second.url : siteUrl, init)
+    for (const [at, [change = '', pick]] of steps.entries()) {
+      const server = at % 2 === 0 ? siteUrl : second.url
+      const init = { headers: { cookie: at % 4 < 2 ? '' : `quorum-${site.instance}-theme=dark` } }
+      await compareAfter(`${change} ${pick}`, async () => changes[change]?.(Number(pick)), server, init)
     }
     // The event ends, which no one writes.
     await Promise.all([changes.notesText?.(1), set('status', 'published'), set('startsAt', new Date())])

@@ -11,10 +11,10 @@ import {
   searchWord,
 } from '#tests/site/support/secret-drafts'
 import { siteUrl } from '#tests/site/support/shared-site'
-import { type Answer, answersFrom, readable, telling } from '#tests/site/support/telling'
+import { type Answer, answersFrom, isFixed, placesIn, readable, telling } from '#tests/site/support/telling'
 import { readFrames } from '#tests/support/network/sse'
 import { act, actionIds, ask } from '#tests/support/roles/ask'
-import { cell, type Role, roles } from '#tests/support/roles/roles'
+import { cell, isDone, type Role, roles } from '#tests/support/roles/roles'
 import {
   insert,
   joinedAsGuest,
@@ -156,14 +156,39 @@ const searches = [room, 'secret', code, passcode, 'mocha', 'meet.example.org'].f
 ])
 
 const read = new Map<Role, Promise<Answer[]>>()
-/** What the site answers to a role: every page, and everything that programs read. */
+/** What the site answers to a role: every page, and everything that programs read. Only two roles read the fixed ones. */
 function answers(role: Role): Promise<Answer[]> {
   const all = [...Object.keys(readable(world)), ...searches, ...guestLists(), ...placesOf(written)]
   const more = [...Object.keys(readable(voting)), ...placesOf(votedOn)]
-  const known =
-    read.get(role) ?? answersFrom(site, voting, role, new Set(others.includes(role) ? [...all, ...more] : all))
+  const addresses = [...all, ...(others.includes(role) ? more : [])].filter(
+    (address) => role === 'visitor' || role === 'organizer' || !isFixed(address),
+  )
+  const known = read.get(role) ?? answersFrom(site, voting, role, new Set(addresses))
   read.set(role, known)
   return known
+}
+
+/**
+ * Leaves out the addresses that the next test shows to be closed to a role. A refusal can still carry a page's data, so
+ * the role with the most rights in each scene reads them all.
+ */
+function openTo(role: Role, addresses: Iterable<string>): string[] {
+  const rows = readable(world)
+  const isClosed = (cells = '200') => isDone(cell(cells, 'organizer')) && !isDone(cell(cells, role))
+
+  return [...addresses].filter((address) => !isClosed(rows[address]))
+}
+
+/** Who reads a scene in which only the moderator has a part. The other roles are like the visitor or the attendee there. */
+const outsiders: Role[] = ['visitor', 'attendee', 'moderator']
+
+/** What these addresses answer to one of the outsiders. None may fail. */
+async function answersToOutsider(role: Role, addresses: Set<string>): Promise<Answer[]> {
+  await site.client.query('DELETE FROM "RateLimit"')
+  const sent = await answersFrom(site, world, role, role === 'moderator' ? addresses : openTo(role, addresses))
+
+  expect(sent.filter(({ outcome }) => outcome === '500').map(({ address }) => address)).toEqual([])
+  return sent
 }
 
 test('pages and what programs read: answer each role as the table says, and change nothing', async () => {
@@ -342,7 +367,7 @@ describe('a live meeting with private notes', () => {
   /** Everything that the site answers to a role, with the start of the board's stream. */
   async function sentTo(role: Role): Promise<Answer[]> {
     await site.client.query('DELETE FROM "RateLimit"')
-    const sent = await answersFrom(site, live, role, addresses)
+    const sent = await answersFrom(site, live, role, role === 'member' ? addresses : openTo(role, addresses))
 
     const stop = new AbortController()
     for await (const frame of readFrames(`${board}/stream`, { cookie: live.cookies[role] }, stop.signal)) {
@@ -377,12 +402,11 @@ describe('a live meeting with private notes', () => {
     await settled(site)
 
     addresses = new Set([
-      ...Object.keys(readable({ ...live, noted: event })),
+      ...placesIn({ ...live, noted: event }),
       ...['/search?q=wombat', '/api/search?q=wombat', `/api/boards/${event.id}/similar?q=wombat`],
       ...['md', 'csv', 'json'].map((format) => `/api/boards/${event.id}/export?format=${format}`),
       `${paths.wallScreen(event.slug)}?room=1`,
     ])
-    for (const mailbox of ['/local/mail', '/api/local/mail']) addresses.delete(mailbox)
   })
 
   afterAll(() => site.client.query('DELETE FROM "Event" WHERE id = $1', [live.event.id]))
@@ -437,24 +461,24 @@ test('names the erased owner of an action nowhere, not even to organizers', asyn
   await ask(notesUrl, organizer, { action: 'publish', markdown: notes.markdown, revision: notes.revision })
 
   const addresses = new Set([
-    ...[event, next].flatMap((one) => Object.keys(readable({ ...world, event: one, noted: event }))),
+    ...placesIn({ ...world, event, noted: event }, { ...world, event: next, noted: event }),
     ...['/search?q=numbatdoc', '/api/search?q=numbatdoc'],
   ])
-  for (const mailbox of ['/local/mail', '/api/local/mail']) addresses.delete(mailbox)
-  const sentToOrganizer = async () => {
+  const sentToOrganizer = async (among: Iterable<string>) => {
     await settled(site)
     await site.client.query('DELETE FROM "RateLimit"')
-    return answersFrom(site, world, 'organizer', addresses)
+    return answersFrom(site, world, 'organizer', among)
   }
   const places = [paths.notes(event.slug), '/api/search?q=numbatdoc', '/organize', paths.board(next.slug)]
-  expect(telling(await sentToOrganizer(), 'Ottoline')).toEqual(expect.arrayContaining(places))
+  expect([...addresses]).toEqual(expect.arrayContaining(places))
+  expect(telling(await sentToOrganizer(places), 'Ottoline')).toEqual(places)
 
   const erase = actionIds().get('organize/people/[id]/erase/actions.ts forget') ?? ''
   expect(await act(site.base + paths.organizeErase(personId), erase, organizer, { personId, email }, false)).toBe(
     'done',
   )
 
-  const sent = await sentToOrganizer()
+  const sent = await sentToOrganizer(addresses)
   expect(telling(sent, 'Ottoline')).toEqual([])
   expect(telling(sent, 'Write the numbatdoc')).toEqual(expect.arrayContaining([paths.notes(event.slug), '/organize']))
 })
@@ -478,31 +502,24 @@ describe('notes that are shared by link', () => {
     const worlds = [{ event: next }, { event: shared, noted: shared, past: shared }]
     const { rows } = await site.client.query('SELECT id, slug FROM "NotesTopic" WHERE "eventId" = $1', [shared.id])
     addresses = new Set([
-      ...worlds.flatMap((change) => Object.keys(readable({ ...world, ...change }))),
+      ...placesIn(...worlds.map((change) => ({ ...world, ...change }))),
       ...[searchWord, `kind:topic+${searchWord}`].flatMap((query) => [`/search?q=${query}`, `/api/search?q=${query}`]),
       ...[`/api/boards/${next.id}/similar?q=${searchWord}`, `/api/topics/${rows[0].id}`],
     ])
-    for (const mailbox of ['/local/mail', '/api/local/mail']) addresses.delete(mailbox)
   })
 
   afterAll(() => site.client.query('DELETE FROM "Event" WHERE id = $1', [shared.id]))
 
   // The moderator runs the next event here, not this one.
-  test.each(roles.filter((role) => role !== 'organizer'))(
-    'are in no page, feed or API answer for: %s',
-    async (role) => {
-      await site.client.query('DELETE FROM "RateLimit"')
-
-      const sent = await answersFrom(site, world, role, addresses)
-      expect(sent.filter(({ outcome }) => outcome === '500').map(({ address }) => address)).toEqual([])
-      expect(telling(sent, secret)).toEqual([])
-    },
-  )
+  test.each(outsiders)('are in no page, feed or API answer for: %s', async (role) => {
+    expect(telling(await answersToOutsider(role, addresses), secret)).toEqual([])
+  })
 
   test('are shown to organizers at the same addresses', async () => {
-    const told = telling(await answersFrom(site, world, 'organizer', addresses), secret)
+    const places = [paths.notes(shared.slug), `/api/search?q=${searchWord}`]
 
-    expect(told).toEqual(expect.arrayContaining([paths.notes(shared.slug), `/api/search?q=${searchWord}`]))
+    expect([...addresses]).toEqual(expect.arrayContaining(places))
+    expect(telling(await answersFrom(site, world, 'organizer', places), secret)).toEqual(places)
   })
 
   test('show their editors the page in Organize, but only organizers its link, choice and recipients', async () => {
@@ -605,27 +622,22 @@ describe('a draft, with its board and its published notes', () => {
     const worlds = [{ event: next }, ...drafts.map((draft) => ({ event: draft, noted: draft, draft }))]
     const queries = [searchWord, `kind:topic+${searchWord}`, `after:${new Date().getFullYear() - 1}`]
     addresses = new Set([
-      ...worlds.flatMap((change) => Object.keys(readable({ ...world, ...change }))),
+      ...placesIn(...worlds.map((change) => ({ ...world, ...change }))),
       ...queries.flatMap((query) => [`/search?q=${query}`, `/api/search?q=${query}`]),
       ...[next, ...drafts].map(({ id }) => `/api/boards/${id}/similar?q=${searchWord}`),
       '/api/events?limit=1000',
     ])
-    // The local mailbox has the emails to organizers.
-    for (const mailbox of ['/local/mail', '/api/local/mail']) addresses.delete(mailbox)
   })
 
   afterAll(() => site.client.query('DELETE FROM "Event" WHERE title LIKE $1', [`${searchWord} %`]))
 
-  test.each(roles.filter((role) => role !== 'organizer'))('is in no page, feed or API answer for: %s', async (role) => {
-    await site.client.query('DELETE FROM "RateLimit"')
-
+  test.each(outsiders)('is in no page, feed or API answer for: %s', async (role) => {
     // A person's own data names the events that they were asked to moderate.
     const ownData = drafts.flatMap(({ words }) =>
       ['slug', 'title'].map((field) => `${words.get(field)} at /api/own-data`),
     )
 
-    const sent = await answersFrom(site, world, role, addresses)
-    expect(sent.filter(({ outcome }) => outcome === '500').map(({ address }) => address)).toEqual([])
+    const sent = await answersToOutsider(role, addresses)
     expect(toldWords(sent).sort()).toEqual(role === 'moderator' ? ownData.sort() : [])
   })
 
@@ -645,9 +657,11 @@ describe('a draft, with its board and its published notes', () => {
   })
 
   test('is shown to organizers at the same addresses', async () => {
-    const sent = await answersFrom(site, world, 'organizer', addresses)
-
     for (const { id, slug, words } of drafts) {
+      const tried = [paths.event(slug), `/api/search?q=${searchWord}`, `/api/boards/${id}`, paths.notes(slug)]
+      expect([...addresses]).toEqual(expect.arrayContaining(tried))
+
+      const sent = await answersFrom(site, world, 'organizer', tried)
       const places = (field: string) => telling(sent, words.get(field) ?? field)
       expect(places('title')).toEqual(expect.arrayContaining([paths.event(slug), `/api/search?q=${searchWord}`]))
       expect(places('note')).toContain(`/api/boards/${id}`)

@@ -10,8 +10,8 @@ import { freePort } from '#tests/support/network/ports'
 export type RunningClone = {
   folder: string
   url: string
-  /** The NODE_OPTIONS with which it builds by copying. */
-  nodeOptions: string
+  /** The variables with which it builds by copying, and compiles its code only once. */
+  nodeEnv: Record<string, string>
   /** Runs `npm start` without npm. */
   start(output: 'ignore' | 'pipe'): ChildProcess
   /** The running site, as recorded for the next `npm start`. */
@@ -26,11 +26,12 @@ export async function runningClone(): Promise<RunningClone> {
   cpSync(build, join(folder, build), { recursive: true, verbatimSymlinks: true, filter: isBuildOutput })
   linkPackages(folder)
   const port = await freePort()
-  const env = { ...shellEnv(), PORT: String(port), LOG_LEVEL: 'error', NODE_OPTIONS: replaceNext(folder, build) }
+  const nodeEnv = { NODE_OPTIONS: replaceNext(folder, build), NODE_COMPILE_CACHE: join(folder, '.data', 'compiled') }
+  const env = { ...shellEnv(), ...nodeEnv, PORT: String(port), LOG_LEVEL: 'error' }
   return {
     folder,
     url: `http://127.0.0.1:${port}`,
-    nodeOptions: env.NODE_OPTIONS,
+    nodeEnv,
     start: (output) =>
       spawn(process.execPath, ['lib/cli/bootstrap.mjs', 'start'], {
         cwd: folder,

@@ -16,7 +16,12 @@ async function aClosedBoard() {
 
   await board.setPhase('discussing')
   const timeboxId = await board.moderate({ type: 'start-topic', topicId: queuesId })
-  const lineId = await board.moderate({ type: 'add-line', topicId: queuesId, kind: 'takeaway', text: 'Bound every queue' })
+  const lineId = await board.moderate({
+    type: 'add-line',
+    topicId: queuesId,
+    kind: 'takeaway',
+    text: 'Bound every queue',
+  })
   await board.moderate({ type: 'next-topic', timeboxId, topicId: clocksId })
   await bo.send({ type: 'add-line', topicId: clocksId, kind: 'takeaway', text: 'Use two clocks' })
   await board.setPhase('closed')

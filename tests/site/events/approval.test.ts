@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { aPlainPage } from '#tests/site/support/mended-page'
+import { aPlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
 import { awaitConfirmLink, guestWords } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'

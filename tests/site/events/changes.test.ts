@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { paths } from '#lib/paths'
-import { aPlainPage, type PlainPage } from '#tests/site/support/mended-page'
+import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import { aMeeting } from '#tests/support/database/dump'
 import { aGuest, anInvitedPerson, insertRows, type Meeting, query } from '#tests/support/sites/event-scenes'
 import { awaitMail } from '#tests/support/sites/site'

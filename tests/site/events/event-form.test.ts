@@ -3,8 +3,8 @@ import sharp from 'sharp'
 import { expect, it } from 'vitest'
 import { paths } from '#lib/paths'
 import { chosenFiles } from '#tests/site/support/form-request'
-import { aPlainPage } from '#tests/site/support/mended-page'
-import { hrefOf, isFolded, pressAndAnswer, sourceOf } from '#tests/site/support/page-parts'
+import { hrefOf, isFolded, sourceOf } from '#tests/site/support/page-parts'
+import { aPlainPage } from '#tests/site/support/plain-page'
 import { aMeeting } from '#tests/support/database/dump'
 import { post, query, uniqueTitle } from '#tests/support/sites/event-scenes'
 
@@ -39,7 +39,7 @@ it('publishes a draft, and asks before it unpublishes it and before it deletes i
     ['Unpublish', 'This is a draft.'],
     ['Delete draft', 'Deleted.'],
   ] as const) {
-    await pressAndAnswer(page, name)
+    await page.confirm(name)
     expect(page.text()).toContain(result)
   }
 })

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { paths } from '#lib/paths'
 import { aMeetingIn } from '#tests/site/events/near-meeting'
-import { aPlainPage } from '#tests/site/support/mended-page'
 import { hrefOf, previewOf, sourceOf } from '#tests/site/support/page-parts'
+import { aPlainPage } from '#tests/site/support/plain-page'
 import { aGuest } from '#tests/support/sites/event-scenes'
 import { awaitMail, linkTo } from '#tests/support/sites/site'
 

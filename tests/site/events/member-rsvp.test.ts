@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
-import { aPlainPage } from '#tests/site/support/mended-page'
-import { pressAndAnswer } from '#tests/site/support/page-parts'
+import { aPlainPage } from '#tests/site/support/plain-page'
 import { guestWords } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
 
@@ -13,7 +12,7 @@ it('saves a signed-in member’s seat with one press, gives it back, and undoes 
     await page.press(button)
     expect(page.text()).toContain(guestWords.seatSaved)
 
-    await pressAndAnswer(page, 'I can’t make it', 'Give up my seat')
+    await page.confirm('I can’t make it')
     expect(page.text()).toContain('Undo to get your seat back.')
   }
 })

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
-import { aPlainPage } from '#tests/site/support/mended-page'
-import { pressAndAnswer } from '#tests/site/support/page-parts'
+import { aPlainPage } from '#tests/site/support/plain-page'
 import { guestWords } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
 import { uniqueTitle } from '#tests/support/sites/event-scenes'
@@ -55,7 +54,7 @@ it('makes a member moderator once an organizer accepts, and leaves them the role
   await page.goto(`/events/${slug}`)
   expect(page.findAll('a', 'See who’s going')).toHaveLength(1)
 
-  await pressAndAnswer(page, 'I can’t make it', 'Give up my seat')
+  await page.confirm('I can’t make it')
   expect(page.text()).toContain('You still have the moderator’s role.')
   await organizer.goto(`/organize/events/${id}/moderators`)
   expect(organizer.text()).toContain('can’t make it, and is still a moderator.')

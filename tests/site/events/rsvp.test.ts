@@ -2,8 +2,8 @@ import ICAL from 'ical.js'
 import { expect, it } from 'vitest'
 import { aMeetingIn } from '#tests/site/events/near-meeting'
 import { textOf } from '#tests/site/support/html'
-import { aPlainPage, type PlainPage } from '#tests/site/support/mended-page'
-import { isFolded, pressAndAnswer } from '#tests/site/support/page-parts'
+import { isFolded } from '#tests/site/support/page-parts'
+import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import {
   actByLink,
   awaitConfirmCode,
@@ -120,7 +120,7 @@ it('lets a guest change their name, cancel, and undo that, by the link in their 
   await page.press('Save')
   expect(page.text()).toContain('Your change is saved.')
 
-  await pressAndAnswer(page, 'I can’t make it', 'Give up my seat')
+  await page.confirm('I can’t make it')
   expect(page.text()).toContain('You canceled your RSVP.')
   expect((await awaitMail(page.request, email, /RSVP canceled/)).attachments[0]?.content).toContain('METHOD:CANCEL')
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { paths } from '#lib/paths'
 import { textOf } from '#tests/site/support/html'
-import { aPlainPage, type PlainPage } from '#tests/site/support/mended-page'
-import { flip, hrefOf, isFolded, isOn, pressAndAnswer } from '#tests/site/support/page-parts'
+import { flip, hrefOf, isFolded, isOn } from '#tests/site/support/page-parts'
+import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import { guestWords } from '#tests/support/browser/guest'
 import { aGuest, aSeries, uniqueTitle } from '#tests/support/sites/event-scenes'
 import { freshAddress, readEvent, signInByMail } from '#tests/support/sites/site'
@@ -101,7 +101,7 @@ it('says what the end of a series cancels, ends it, and deletes it', async () =>
   expect(page.text()).toContain('until Friday, January 31, 2098')
   expect(countInDates(page, 'Canceled')).toBe(2)
 
-  await pressAndAnswer(page, 'Delete series')
+  await page.confirm('Delete series')
   expect(page.text()).toContain('Deleted.')
 })
 

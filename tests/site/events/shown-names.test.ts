@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#lib/ids'
-import { aPlainPage } from '#tests/site/support/mended-page'
 import { flip, isOn, sourceOf } from '#tests/site/support/page-parts'
+import { aPlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
 import { awaitConfirmLink, guestWords } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'

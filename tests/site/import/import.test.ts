@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { aPlainPage } from '#tests/site/support/mended-page'
-import { hrefOf, pressAndAnswer } from '#tests/site/support/page-parts'
+import { hrefOf } from '#tests/site/support/page-parts'
+import { aPlainPage } from '#tests/site/support/plain-page'
 import { awaitSeatMail, guestWords } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
 import { post } from '#tests/support/sites/event-scenes'
@@ -42,7 +42,7 @@ it('approves an imported folder of bookmarks at once', async () => {
   await page.goto(paths.organizeSuggestions())
   await page.follow(word)
   expect(page.findAll('h1, h2', word)).toHaveLength(1)
-  await pressAndAnswer(page, 'Approve 2 links', 'Approve')
+  await page.confirm('Approve 2 links')
 
   expect(page.text()).toContain('The links are in the library now.')
 })

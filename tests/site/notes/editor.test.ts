@@ -1,6 +1,5 @@
 import sharp from 'sharp'
 import { expect, it } from 'vitest'
-import { confirmInPopover } from '#tests/site/support/confirm-in-popover'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
 import { textOf } from '#tests/site/support/html'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
@@ -226,7 +225,7 @@ it('takes published notes back from the editor, without losing autosaved text', 
   await autosave(notes, 'Without the name')
   await page.goto(notes.review)
 
-  await confirmInPopover(page, 'Unpublish')
+  await page.confirm('Unpublish')
   expect(page.text()).toContain('Unpublished. ')
   expect(typed(page)).toBe('Without the name')
 })

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { newId } from '#lib/ids'
-import { confirmInPopover } from '#tests/site/support/confirm-in-popover'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import { aDraftToReview } from '#tests/support/sites/notes'
@@ -65,11 +64,11 @@ it('shows the link and the emails of shared notes, which can be published and un
     expect(page.text('.notes-result')).toContain(words)
   expect(page.findAll('button', /^Email \d+ more subscribers? in 10 minutes$/)).toHaveLength(1)
 
-  await confirmInPopover(page, 'Publish')
+  await page.confirm('Publish')
   expect(page.text()).toContain('Published. ')
   expect((await reader.request.get(notes.address)).status()).toBe(200)
 
-  await confirmInPopover(page, 'Unpublish')
+  await page.confirm('Unpublish')
   expect(page.text()).toContain('Unpublished. ')
   expect(page.findAll('button', 'Publish or share')).toHaveLength(1)
   expect((await reader.request.get(notes.address)).status()).toBe(404)
@@ -100,7 +99,7 @@ it('leaves notes that were shared since when a stale page unpublishes, and says 
   await decide(other, withLink)
   const { revision } = await notes.read()
 
-  await confirmInPopover(page, 'Unpublish')
+  await page.confirm('Unpublish')
   expect(page.text()).toContain('Nothing was taken back')
   expect(page.findAll('button[aria-haspopup]', 'Stop sharing')).toHaveLength(1)
   expect((await notes.read()).revision).toBe(revision)

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { dayMs, hourMs } from '#lib/time/lengths'
-import { confirmInPopover } from '#tests/site/support/confirm-in-popover'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
 import { aPlainPage } from '#tests/site/support/plain-page'
 import { aMeeting } from '#tests/support/database/dump'
@@ -36,7 +35,7 @@ it('shares edited notes by a link, which Stop sharing ends', async () => {
   for (const address of ['/organize/events', `/organize/events/${notes.id}`])
     expect(await (await page.request.get(address)).text(), address).toContain('Notes shared')
 
-  expect(await confirmInPopover(page, 'Stop sharing')).toContain('you can email the new link')
+  expect(await page.confirm('Stop sharing')).toContain('you can email the new link')
   expect(page.text()).toContain('The link no longer works.')
   expect((await outsider.request.get(link)).status()).toBe(404)
 })

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { newId } from '#lib/ids'
-import { confirmInPopover } from '#tests/site/support/confirm-in-popover'
 import { aPlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
 
@@ -19,7 +18,7 @@ it('shows a program’s token once, and cuts the program off when it is revoked'
   expect(page.findAll('textarea', 'New access token')).toHaveLength(0)
   expect(page.text('tr', name)).not.toContain('Never')
 
-  await confirmInPopover(page, `Revoke ${name}`)
+  await page.confirm(`Revoke ${name}`)
   expect(page.text()).toContain('Programs can’t use that token anymore.')
   expect(await statusForProgram()).toBe(401)
 })

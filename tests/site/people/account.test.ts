@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { textOf } from '#tests/site/support/html'
-import { aPlainPage, type PlainPage } from '#tests/site/support/mended-page'
 import { flip, isFolded } from '#tests/site/support/page-parts'
+import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import { post } from '#tests/support/sites/event-scenes'
 import { awaitMail, freshAddress, linkTo, mailsTo, signInByMail } from '#tests/support/sites/site'
 

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import { paths } from '#lib/paths'
-import { aPlainPage } from '#tests/site/support/mended-page'
-import { pressAndAnswer } from '#tests/site/support/page-parts'
+import { aPlainPage } from '#tests/site/support/plain-page'
 import { aSubscriber, query, uniqueTitle } from '#tests/support/sites/event-scenes'
 import { awaitMail, freshAddress, signInByMail } from '#tests/support/sites/site'
 
@@ -17,7 +16,7 @@ it('lets an organizer add someone and remove them, after which only someone else
   await page.follow(/./, page.find('tr', email))
   expect(page.text('h1')).toBe('Zoë <b>李</b>')
   expect(page.text()).toContain('Personal contact')
-  await pressAndAnswer(page, 'Remove subscriber', 'Remove')
+  await page.confirm('Remove subscriber')
   expect(page.text()).toContain('We keep nothing about them')
 
   await page.goto(paths.organizeAddPerson())

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { paths } from '#lib/paths'
-import { confirmInPopover } from '#tests/site/support/confirm-in-popover'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
 import { siteDatabase } from '#tests/support/database/dump'
@@ -100,7 +99,7 @@ describe('an organizer', () => {
     const page = await add(email, 'Yes, they agreed')
     await openPerson(page, email)
 
-    await confirmInPopover(page, 'Remove subscriber')
+    await page.confirm('Remove subscriber')
     expect(page.text()).toContain('They’re still a member.')
 
     await openPerson(page, email)
@@ -116,7 +115,7 @@ describe('an organizer', () => {
     const page = await add(email, 'Yes, they agreed')
     await openPerson(page, email)
 
-    await confirmInPopover(page, 'Block this person')
+    await page.confirm('Block this person')
 
     expect(page.text()).toContain('Unblock this person')
     expect(await rows('SELECT 1 FROM "Person" WHERE email = $1 AND "removedAt" IS NOT NULL', email)).toHaveLength(1)

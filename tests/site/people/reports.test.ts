@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { aPlainPage } from '#tests/site/support/mended-page'
+import { aPlainPage } from '#tests/site/support/plain-page'
 
 it('keeps a report through a wrong address, and takes it without one', async () => {
   const page = await aPlainPage()

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { aPlainPage } from '#tests/site/support/mended-page'
+import { aPlainPage } from '#tests/site/support/plain-page'
 import { aMeeting } from '#tests/support/database/dump'
 import { aSubscriber, post } from '#tests/support/sites/event-scenes'
 import { awaitMail, freshAddress, linkTo, type SentMail } from '#tests/support/sites/site'

@@ -1,5 +1,4 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { confirmInPopover } from '#tests/site/support/confirm-in-popover'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
@@ -55,7 +54,7 @@ it('refuses a link that the library has, and merges two entries of one thing', a
   await page.press('Add to library')
 
   await page.follow(title)
-  await confirmInPopover(page, `Merge into ${book}`)
+  await page.confirm(`Merge into ${book}`)
   expect(page.text('h1')).toBe(book)
   expect(page.field('Web address').value).toBe(url)
   expect(page.field('Other names').value).toBe(`The kettle book\nTea, slowly\n${title}`)

@@ -39,8 +39,6 @@ it('lists the rest in pages, and a filter starts at the first again', async () =
 
 it('combines filters, order and search', async () => {
   const page = await open('/resources?kind=paper&tag=raft')
-  // happy-dom takes the second option for any later one that is `selected`.
-  page.select('Type', page.text('[name=kind] [selected]'))
   page.select('Sort by', 'Title')
   await page.press('Apply')
   expect(page.url).toBe(`${siteUrl}/resources?tag=raft&kind=paper&sort=title`)

@@ -1,5 +1,4 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { confirmInPopover } from '#tests/site/support/confirm-in-popover'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
 import { textOf } from '#tests/site/support/html'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
@@ -108,7 +107,7 @@ it('renames, merges and deletes a tag, and its first address follows', async () 
   expect(page.url).toBe(`${siteUrl}/tags/${other}`)
 
   await page.follow('Edit')
-  await confirmInPopover(page, 'Delete tag')
+  await page.confirm('Delete tag')
   expect(page.text()).toContain('Tag deleted.')
   await page.goto(`/tags/${first}`)
   expect(page.url).toBe(`${siteUrl}/tags`)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { aPlainPage } from '#tests/site/support/mended-page'
 import { hrefOf } from '#tests/site/support/page-parts'
+import { aPlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
 
 it('says when no result has every word', async () => {

@@ -1,4 +1,4 @@
-import type { HTMLButtonElement, HTMLFormElement, HTMLInputElement } from 'happy-dom'
+import type { Element, HTMLButtonElement, HTMLFormElement, HTMLInputElement, HTMLSelectElement } from 'happy-dom'
 
 /** A request in the terms of Playwright's `fetch`. */
 export type FormRequest = { url: string; method: 'GET' | 'POST'; form?: FormData; multipart?: FormData }
@@ -57,3 +57,18 @@ function valuesOf(fields: HTMLInputElement[]): FormData {
 }
 
 const noFile = () => new File([], '', { type: 'application/octet-stream' })
+
+/** Corrects two faults of happy-dom, with which a form would send wrong values. */
+export function mendForms(html: Element): void {
+  // It selects the second option when the HTML selects a later one.
+  for (const option of html.querySelectorAll('option[selected]')) {
+    const select = option.closest('select') as HTMLSelectElement | null
+    if (select) select.selectedIndex = [...select.options].findIndex((one) => one.isSameNode(option))
+  }
+
+  // It gives a button or field to the form around it, even if that names another.
+  for (const control of html.querySelectorAll('form [form]')) {
+    const form = html.ownerDocument.getElementById(control.getAttribute('form') ?? '')
+    Object.defineProperty(control, 'form', { value: form })
+  }
+}

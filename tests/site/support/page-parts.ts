@@ -11,16 +11,6 @@ export function hrefOf(page: PlainPage, name: string): string {
   return href
 }
 
-/** Presses a button that asks first, and then the answer in its question. */
-export function pressAndAnswer(page: PlainPage, button: string, answer = button): Promise<void> {
-  const opener = page.find('button[aria-haspopup=dialog]', button)
-  const question = opener.ownerDocument.getElementById(opener.getAttribute('popovertarget') ?? '')
-  if (!question) throw new Error(`“${button}” opens no question.`)
-
-  question.setAttribute('open', '')
-  return page.press(answer, question)
-}
-
 /** The HTML of the email that the page previews. */
 export const previewOf = (page: PlainPage): string => page.find('iframe').getAttribute('srcdoc') ?? ''
 

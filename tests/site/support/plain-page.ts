@@ -2,7 +2,7 @@ import { type APIRequestContext, request } from '@playwright/test'
 import { type Element, type HTMLButtonElement, type HTMLInputElement, type HTMLOptionElement, Window } from 'happy-dom'
 import { onTestFinished } from 'vitest'
 import { signInByApi } from '#tests/support/sites/site'
-import { chosenFiles, type FormRequest, requestOfPress } from './form-request.ts'
+import { chosenFiles, type FormRequest, mendForms, requestOfPress } from './form-request.ts'
 import { findAll, findOne, textNamedBy, textOf, type Words } from './html.ts'
 import { siteUrl } from './shared-site.ts'
 
@@ -100,6 +100,17 @@ export class PlainPage {
     return this.#load(requestOfPress(this.find<HTMLButtonElement>(buttons, name, within)))
   }
 
+  /** Presses a button that asks a question in a popover, and answers yes. Returns the question's words. */
+  async confirm(name: Words, within?: Element): Promise<string> {
+    const opener = this.find('button[aria-haspopup=dialog]', name, within)
+    const question = opener.ownerDocument.getElementById(opener.getAttribute('popovertarget') ?? '')
+    if (!question) throw new Error(`“${name}” opens no question.`)
+    question.setAttribute('open', '')
+
+    await this.press(/./, question)
+    return textOf(question)
+  }
+
   follow(name: Words, within?: Element): Promise<void> {
     return this.goto(new URL(this.find('a[href]', name, within).getAttribute('href') ?? '', this.url).href)
   }
@@ -109,8 +120,8 @@ export class PlainPage {
   }
 
   async #load({ url, ...options }: FormRequest): Promise<void> {
-    const origin = options.method === 'POST' && { origin: new URL(this.url).origin }
-    const headers = { accept: 'text/html', 'sec-fetch-dest': 'document', 'sec-fetch-mode': 'navigate', ...origin }
+    const sender = options.method === 'POST' && { origin: new URL(this.url).origin, referer: this.url }
+    const headers = { accept: 'text/html', 'sec-fetch-dest': 'document', 'sec-fetch-mode': 'navigate', ...sender }
     const answer = await this.request.fetch(url, { ...options, headers })
 
     this.url = answer.url()
@@ -119,5 +130,6 @@ export class PlainPage {
 
     this.#window.happyDOM.setURL(this.url)
     this.#html = new this.#window.DOMParser().parseFromString(await answer.text(), 'text/html').documentElement
+    mendForms(this.#html)
   }
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { siteDatabase } from '#tests/support/database/dump'
 import { freePort } from '#tests/support/network/ports'
 import { untilAnswers } from '#tests/support/sites/answers'
+import { compileCacheEnv, siteArguments } from '#tests/support/sites/start-program'
 
 /** A second server process on the database of the browser tests, as another machine would run it. */
 export type SecondProcess = { url: string; stop(): Promise<void> }
@@ -13,11 +14,12 @@ export async function startSecondProcess(): Promise<SecondProcess> {
   const port = await freePort()
   const env = {
     ...process.env,
+    ...compileCacheEnv(),
     PORT: String(port),
     DATABASE_URL: await siteDatabase(),
     QUORUM_DATA: join('.data', 'e2e', process.env.QUORUM_E2E_PORT ?? ''),
   }
-  const child = spawn(process.execPath, ['lib/cli/start.ts'], { env, stdio: ['ignore', 'ignore', 'inherit'] })
+  const child = spawn(process.execPath, siteArguments, { env, stdio: ['ignore', 'ignore', 'inherit'] })
   const url = `http://127.0.0.1:${port}`
   await untilAnswers(child, url)
   return { url, stop: () => stop(child) }

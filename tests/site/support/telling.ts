@@ -15,6 +15,16 @@ export function readable(world: World): Record<string, Cells> {
   return Object.fromEntries(rows.map(({ at, cells }) => [at(world), cells]))
 }
 
+/** Whether an address answers the same whatever the community has written: the manual, a broken link, and the like. */
+export const isFixed = (address: string): boolean =>
+  /\/nonsense\b|^\/(?:help|practice|robots\.txt|api\/(?:openapi\.json|time))\b/.test(address)
+
+/** The addresses of these worlds at which their texts could turn up. Leaves out the local mailbox, which has everyone's emails. */
+export function placesIn(...worlds: World[]): string[] {
+  const addresses = worlds.flatMap((world) => Object.keys(readable(world)))
+  return addresses.filter((address) => !isFixed(address) && !address.endsWith('/local/mail'))
+}
+
 /** What an address answers to a role: a status or the code of a refusal, and the text. */
 export type Answer = { address: string; outcome: string; text: string }
 

@@ -212,7 +212,7 @@ export const actionRows: Readonly<Record<string, Row>> = {
     send: ({ event: { id } }) => ({ id, topics: '' }),
   },
   'organize/events/[id]/send-topics/actions.ts sendTopics': {
-    // The event is years ahead. topics-message-and-shown-names.spec.ts sends them.
+    // The event is years ahead. tests/site/events/invitation.test.ts sends them.
     cells: organizersOnly.replace('done', 'not-offered'),
     send: ({ event: { id } }) => ({ id, topics: '' }),
   },

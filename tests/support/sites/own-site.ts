@@ -1,13 +1,14 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { meetingRow } from '#tests/support/community/meeting'
 import { insertion, rowsOf } from '#tests/support/database/rows'
 import { freePort } from '#tests/support/network/ports'
 import { untilAnswers } from '#tests/support/sites/answers'
-import { copySample } from '#tests/support/sites/seeded-folder'
+import { copyMigrated, copySample } from '#tests/support/sites/seeded-folder'
+import { compileCacheEnv, siteArguments } from '#tests/support/sites/start-program'
 
 /** A separate site with its own process and data folder, which a test can stop, kill and restart. */
 export class OwnSite {
@@ -16,6 +17,8 @@ export class OwnSite {
   readonly #env: Record<string, string>
   readonly #log: number | undefined
   #child: ChildProcess | null = null
+  /** Kept while the site runs, because finding it starts several programs. */
+  #databaseUrl: string | null = null
 
   private constructor(port: number, name: string, env: Record<string, string>, log?: number) {
     this.port = port
@@ -49,8 +52,20 @@ export class OwnSite {
     return site
   }
 
+  /** Quicker than `start`, in any mode and on any date: it gets a copy of a database that is migrated, but empty. */
+  static async startMigrated(...given: Parameters<typeof OwnSite.prepare>): Promise<OwnSite> {
+    const site = await OwnSite.prepare(...given)
+    await copyMigrated(site.folder)
+    await site.start()
+    return site
+  }
+
   get url(): string {
     return `http://127.0.0.1:${this.port}`
+  }
+
+  get #isRunning(): boolean {
+    return this.#child?.exitCode === null && this.#child.signalCode === null
   }
 
   /**
@@ -59,20 +74,21 @@ export class OwnSite {
    * @param clone - the folder with the code to run
    */
   async start(more: Record<string, string | undefined> = {}, clone = '.'): Promise<void> {
-    const env = { ...process.env, LOG_LEVEL: 'error', BACKUPS: 'off', ...this.#env, ...more }
-    const child = spawn(process.execPath, ['lib/cli/start.ts'], {
+    const env = { ...process.env, ...compileCacheEnv(), LOG_LEVEL: 'error', BACKUPS: 'off', ...this.#env, ...more }
+    const child = spawn(process.execPath, siteArguments, {
       cwd: clone,
       env,
       stdio: ['ignore', this.#log ?? 'ignore', this.#log ?? 'inherit'],
     })
     this.#child = child
+    this.#databaseUrl = null
     await untilAnswers(child, this.url)
   }
 
   /** Stops it and resolves with its exit code. */
   async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<number | null> {
     const child = this.#child
-    if (!child || child.exitCode !== null || child.signalCode !== null) return child?.exitCode ?? null
+    if (!child || !this.#isRunning) return child?.exitCode ?? null
     const gone = once(child, 'exit')
     child.kill(signal)
     await gone
@@ -86,7 +102,10 @@ export class OwnSite {
 
   /** Runs a query on its database. */
   async rows<T>(text: string, ...values: unknown[]): Promise<T[]> {
-    const database = await this.database()
+    if (this.#databaseUrl && this.#isRunning) return rowsOf<T>(this.#databaseUrl, text, values)
+
+    const database = await startEmbeddedPostgres(this.folder)
+    if (database.reused) this.#databaseUrl = database.url
     try {
       return await rowsOf<T>(database.url, text, values)
     } finally {
@@ -105,8 +124,9 @@ export class OwnSite {
   /** Stops the site, even after a kill, and deletes its data. */
   async remove(): Promise<void> {
     await this.stop()
-    const database = await this.database()
-    await database.stop()
+    const hasFile = (name: string) => existsSync(join(this.folder, 'postgres', name))
+    const hasDatabaseStopped = hasFile('PG_VERSION') && !hasFile('postmaster.pid')
+    if (!hasDatabaseStopped) await (await this.database()).stop()
     rmSync(this.folder, { recursive: true, force: true })
   }
 }

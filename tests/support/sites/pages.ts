@@ -174,7 +174,7 @@ export const sitePages: Readonly<Record<string, Seen>> = {
 
 /** Pages without a check, with the reason. */
 export const unseen: Readonly<Record<string, string>> = {
-  '(site)/[...path]/page.tsx': 'rsvp.spec.ts opens it for an unknown URL',
+  '(site)/[...path]/page.tsx': 'unknown-addresses.test.ts opens it for an unknown URL',
   '(account)/invitation/[token]/page.tsx': 'invitation.spec.ts checks it with the link of a subscriber',
   '(account)/j/[token]/page.tsx': 'join-online.spec.ts checks it with the link of a guest',
   '(account)/notes-request/[token]/page.tsx': 'phones.spec.ts checks it with the link of a walk-in',

@@ -68,13 +68,6 @@ export async function readEvent(request: APIRequestContext, slug: string): Promi
 /** Signs a browser in through the API, without opening a page. */
 export const signInAs = (page: Page, role: 'organizer' | 'member'): Promise<void> => signInByApi(page.request, role)
 
-/** Signs a browser in with the sign-in button of local mode. */
-export async function signInByHand(page: Page, role: 'organizer' | 'member'): Promise<void> {
-  await page.goto(`/local/sign-in/${role}`)
-  await page.getByRole('button', { name: 'Sign in' }).click()
-  await page.waitForURL((url) => !url.pathname.startsWith('/local/sign-in'))
-}
-
 /** Signs an API client in, in local mode. The context keeps the cookie. */
 export async function signInByApi(request: APIRequestContext, role: 'organizer' | 'member'): Promise<void> {
   const answer = await request.post('/api/local/sign-in', { data: { role } })

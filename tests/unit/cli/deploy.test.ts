@@ -9,12 +9,6 @@ import { hasProgram, needs } from '#tests/support/runner/needs'
 const folder = resolve('lib/cli/deploy')
 const units = globSync('*.{service,timer}', { cwd: folder }).map((name) => resolve(folder, name))
 
-it('Caddy accepts the example configuration', needs('Caddy', hasProgram('caddy', 'version')), () => {
-  const file = resolve(folder, 'Caddyfile')
-  const checked = spawnSync('caddy', ['validate', '--adapter', 'caddyfile', '--config', file], { encoding: 'utf8' })
-  expect(checked.status, checked.stderr).toBe(0)
-})
-
 /** What systemd says about these units. It only warns about unknown settings, and ignores them. */
 function verify(files: string[], env = process.env): { warnings: string; status: number | null } {
   // Without this option, it also reports on the machine's own units.

@@ -8,7 +8,7 @@ const lines = workflows.flatMap((text) => text.split('\n'))
 const read = (name: string) => parse(readFileSync(`${folder}/${name}.yml`, 'utf8'))
 
 it('runs the same commands as contributors', () => {
-  // The container's workflow runs those of operators, and release-workflow.test.ts runs those of a release.
+  // The container's workflow runs those of operators, and release-workflow.slow.test.ts runs those of a release.
   const ours = workflows
     .filter((text) => !/^name: (?:container|release)$/m.test(text))
     .flatMap((text) => text.split('\n'))

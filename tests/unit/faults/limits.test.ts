@@ -122,7 +122,8 @@ it('accepts every step of random histories', async () => {
     fc.property(aHistory, (history) => {
       const forgotten = new Set<string>()
       for (const { after, events } of play(history).steps) {
-        for (const id of leftWithVotes(events ?? [], after)) forgotten.add(id)
+        if (!events) continue
+        for (const id of leftWithVotes(events, after)) forgotten.add(id)
         expect(limitsOf(after, forgotten)).toEqual([])
       }
     }),

@@ -1,4 +1,4 @@
-// Lists as people write them, for the property in other-words.test.ts. Add any list that once came in wrong.
+// Lists as people write them, for the property in other-words.slow.test.ts. Add any list that once came in wrong.
 
 export const [a, b, c] = ['ana@example.org', 'bo@example.org', 'cy@example.org']
 

@@ -64,7 +64,7 @@ describe('a rating', () => {
     let differed = 0
     await fc.assert(
       fc.property(aHistory, fc.integer({ min: 1, max: 5 }), (history, value) => {
-        for (const { after } of play(history).steps) {
+        for (const { after } of play(history).steps.filter(({ events }) => events)) {
           const rated = [...after.participants.values()].filter(({ rating }) => rating !== null)
           const [one] = rated
           if (!one || rated.length > 2) continue

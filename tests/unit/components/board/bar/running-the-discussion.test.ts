@@ -90,7 +90,10 @@ it.each([
   [5, 'Another 0:05?', '0:05 extension'],
   [180, '3 more minutes?', '3-minute extension'],
 ])('asks about an extension of %i seconds, which a moderator then gives', async (seconds, question, fact) => {
-  const { site } = await openBoard('mo', discussingTea(withTopics(aBoard({ ladder: [300, seconds], romanVoteSeconds: 0 }))))
+  const { site } = await openBoard(
+    'mo',
+    discussingTea(withTopics(aBoard({ ladder: [300, seconds], romanVoteSeconds: 0 }))),
+  )
   await site.moderate({ type: 'end-timebox' })
   expect(text()).toContain(question)
 

@@ -7,9 +7,13 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { newId } from '#lib/ids'
 import { findNginx, type Nginx, startNginx } from '#tests/own-sites/support/nginx'
 import { asMultipart } from '#tests/support/mail/inbound'
+import { type SmtpServer, startSmtp } from '#tests/support/mail/smtp'
 import { freePort } from '#tests/support/network/ports'
+import { askRaw } from '#tests/support/network/raw'
 import { needs } from '#tests/support/runner/needs'
 import { OwnSite } from '#tests/support/sites/own-site'
+
+// A site in production mode, with an https address.
 
 type Answer = { status: number; headers: IncomingMessage['headers']; text: string }
 type Proxy = { port: number; ca: string }
@@ -18,32 +22,78 @@ type Sent = { method?: string; headers?: Record<string, string>; body?: string; 
 const program = await findNginx()
 const inboundSecret = 'a-secret-of-the-provider'
 let nginx: Nginx
+let smtp: SmtpServer
 let site: OwnSite
 let http = 0
 let https = 0
 let boardId = ''
 
 beforeAll(async () => {
-  if (program === null) return
   http = await freePort()
   https = await freePort()
-  site = await OwnSite.start('nginx', () => ({
+  smtp = await startSmtp()
+  site = await OwnSite.startMigrated('https', () => ({
     SITE_URL: `https://127.0.0.1:${https}`,
     TRUST_PROXY: '127.0.0.1',
     NEXTAUTH_SECRET: 'a-key-of-the-test-that-is-long-enough',
-    MAIL_URL: 'smtp://127.0.0.1:9',
+    MAIL_URL: smtp.url,
     MAIL_FROM: 'hello@example.org',
     ORGANIZER_EMAIL: 'olga@example.org',
     MAIL_INBOUND_SECRET: inboundSecret,
   }))
-  nginx = await startNginx(program, { http, https, sites: [site.port] })
-  boardId = (await site.meeting('Tea')).id
-  await vi.waitFor(async () => expect((await ask('/api/health')).status).toBe(200), { timeout: 15_000 })
 })
 
 afterAll(async () => {
-  await nginx?.stop()
   await site?.remove()
+  await smtp?.close()
+})
+
+describe('the site, asked as by a proxy', () => {
+  /** Gets a path, or posts `sent` as JSON. */
+  function forward(path: string, sent?: object): Promise<Answer> {
+    const headers = { host: `127.0.0.1:${https}`, 'x-forwarded-for': '192.0.2.7', 'x-forwarded-proto': 'https' }
+    if (!sent) return askRaw(site.url, path, { headers })
+
+    const body = JSON.stringify(sent)
+    return askRaw(site.url, path, { method: 'POST', headers: { ...headers, 'content-type': 'application/json' }, body })
+  }
+
+  test('tells browsers to use https only', async () => {
+    const { headers } = await forward('/')
+
+    expect(headers['strict-transport-security']).toMatch(/max-age=\d{8}/)
+    expect(headers['content-security-policy']).toContain('upgrade-insecure-requests')
+  })
+
+  test('hides local mode', async () => {
+    for (const path of ['/local/mail', '/local/sign-in/organizer', '/local/empty', '/api/local/mail'])
+      expect((await forward(path)).status, path).toBe(404)
+    expect((await forward('/api/local/sign-in', { role: 'organizer' })).status).toBe(404)
+  })
+
+  test('signs in by a link that stays private, with Secure, host-only cookies', async () => {
+    const asked = await forward('/api/sign-in', { email: 'olga@example.org' })
+    expect(asked.status).toBe(202)
+
+    const link = new RegExp(`https://127\\.0\\.0\\.1:${https}/sign-in/link/([\\w.%-]+)`)
+    const tokenInMail = () => link.exec(smtp.messages.join().replaceAll('=\r\n', '').replaceAll('=3D', '='))?.[1]
+    await expect.poll(tokenInMail).toBeDefined()
+    const token = tokenInMail() ?? ''
+
+    const shown = await forward(`/sign-in/link/${token}`)
+    expect(shown.headers).toMatchObject({ 'x-robots-tag': 'noindex', 'referrer-policy': 'same-origin' })
+    expect(shown.headers['cache-control']).toContain('no-store')
+
+    const entered = await forward('/api/sign-in/link', { token: decodeURIComponent(token), name: 'Olga' })
+    expect(entered.status).toBe(200)
+    const lines = [asked, entered].flatMap(({ headers }) => headers['set-cookie'] ?? [])
+    expect(lines.length).toBeGreaterThanOrEqual(2)
+    for (const line of lines) {
+      expect(line).toMatch(/^__Host-quorum-/)
+      for (const flag of ['Path=/', 'HttpOnly', 'SameSite=Lax', 'Secure']) expect(line.split('; ')).toContain(flag)
+      expect(line).not.toMatch(/domain/i)
+    }
+  })
 })
 
 /** Sends a request to nginx from a different address than nginx's own. */
@@ -75,6 +125,14 @@ const join = (name: string, headers: Record<string, string> = {}, from = '127.0.
   })
 
 describe('nginx with the example configuration', needs('nginx', program), () => {
+  beforeAll(async () => {
+    nginx = await startNginx(program ?? '', { http, https, sites: [site.port] })
+    boardId = (await site.meeting('Tea')).id
+    await vi.waitFor(async () => expect((await ask('/api/health')).status).toBe(200), { timeout: 15_000 })
+  })
+
+  afterAll(() => nginx?.stop())
+
   test('delivers a stream frame by frame, also over HTTP/2', async () => {
     const stream = (await open(`/api/boards/${boardId}/stream`)).setEncoding('utf8')
     expect(stream.statusCode).toBe(200)

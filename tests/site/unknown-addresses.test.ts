@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { aPlainPage } from '#tests/site/support/mended-page'
+import { aPlainPage } from '#tests/site/support/plain-page'
 
 it.each(['/nowhere', '/events/no-such-event', '/notes/no-such-notes', '/resources?kind=spoon'])(
   'answers %s with 404 and a page',
