@@ -6,6 +6,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { emptyDatabase } from '#tests/integration/support/other-database'
 import { aMember } from '#tests/support/community/factories'
 import { databaseUrl } from '#tests/support/database/database'
+import { commandEnv } from './command-env.ts'
 
 it('refuses to back up a database without people', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-backup-'))
@@ -13,7 +14,7 @@ it('refuses to back up a database without people', async () => {
   const backUp = () =>
     spawnSync(process.execPath, ['lib/cli/backup.ts', folder], {
       encoding: 'utf8',
-      env: { NODE_ENV: 'test', PATH: process.env.PATH, QUORUM_DATA: folder, DATABASE_URL: databaseUrl },
+      env: { ...commandEnv, QUORUM_DATA: folder, DATABASE_URL: databaseUrl },
     })
   const empty = backUp()
   expect([empty.status, empty.stderr]).toEqual([1, expect.stringMatching(/There is nothing to back up: .* is empty\./)])
@@ -30,7 +31,7 @@ it('lists the access tokens that a restore brings back, what it holds, and says 
     ['lib/cli/restore.ts', 'tests/fixtures/releases/0.2.0.backup.gz'],
     {
       encoding: 'utf8',
-      env: { NODE_ENV: 'test', PATH: process.env.PATH, QUORUM_DATA: folder, DATABASE_URL: await emptyDatabase() },
+      env: { ...commandEnv, QUORUM_DATA: folder, DATABASE_URL: await emptyDatabase() },
     },
   )
   expect(status).toBe(0)

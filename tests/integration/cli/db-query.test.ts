@@ -6,6 +6,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { db } from '#lib/db/client'
 import { anEvent } from '#tests/support/community/factories'
 import { databaseUrl } from '#tests/support/database/database'
+import { commandEnv } from './command-env.ts'
 
 function runQuery(sql: string) {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-db-'))
@@ -13,7 +14,7 @@ function runQuery(sql: string) {
 
   return spawnSync(process.execPath, ['lib/cli/db.ts', sql], {
     encoding: 'utf8',
-    env: { NODE_ENV: 'test', PATH: process.env.PATH, QUORUM_DATA: folder, DATABASE_URL: databaseUrl },
+    env: { ...commandEnv, QUORUM_DATA: folder, DATABASE_URL: databaseUrl },
   })
 }
 

@@ -5,6 +5,7 @@ import { runChildProgram } from '#lib/cli/command/run'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { freePort } from '#tests/support/network/ports'
 import { fakePrograms } from '#tests/support/runner/fake-programs'
+import { commandEnv } from './command-env.ts'
 
 it('says how to start over after a failed migration, unless the database is not ours', async () => {
   const data = join(fakePrograms({}), 'local')
@@ -19,7 +20,9 @@ it('says how to start over after a failed migration, unless the database is not 
 
   const PORT = String(await freePort())
   const dev = (DATABASE_URL: string) =>
-    runChildProgram(process.execPath, ['lib/cli/dev.ts'], { env: { QUORUM_DATA: data, PORT, DATABASE_URL } })
+    runChildProgram(process.execPath, ['lib/cli/dev.ts'], {
+      env: { ...commandEnv, QUORUM_DATA: data, PORT, DATABASE_URL },
+    })
 
   const own = await dev('')
   expect(own).toEqual({ code: 1, output: expect.stringContaining('"Event" already exists') })

@@ -11,6 +11,7 @@ import { anEvent } from '#tests/support/community/factories'
 import { databaseUrl } from '#tests/support/database/database'
 import { rowsOf } from '#tests/support/database/rows'
 import { allowLog } from '#tests/support/runner/strict-log'
+import { commandEnv } from './command-env.ts'
 
 allowLog('the export is missing from the audit log')
 
@@ -19,8 +20,7 @@ it('exports into the folder where it was typed, once', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-export-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const env = {
-    NODE_ENV: 'test',
-    PATH: process.env.PATH,
+    ...commandEnv,
     INIT_CWD: folder,
     QUORUM_DATA: folder,
     DATABASE_URL: databaseUrl,
@@ -41,7 +41,7 @@ it('exports a site for members only without public/, and never beside an earlier
 
   const { stdout } = spawnSync(process.execPath, ['lib/cli/export.ts', join(folder, 'ours')], {
     encoding: 'utf8',
-    env: { NODE_ENV: 'test', PATH: process.env.PATH, QUORUM_DATA: folder, DATABASE_URL: databaseUrl },
+    env: { ...commandEnv, QUORUM_DATA: folder, DATABASE_URL: databaseUrl },
   })
 
   expect(stdout).toContain(join(folder, 'ours/private/website/index.html'))

@@ -6,6 +6,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { db } from '#lib/db/client'
 import { anEvent, rsvpsOf } from '#tests/support/community/factories'
 import { databaseUrl } from '#tests/support/database/database'
+import { commandEnv } from './command-env.ts'
 
 function run(content: string, args: string[], env = {}, name = 'people.csv') {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-import-'))
@@ -13,7 +14,7 @@ function run(content: string, args: string[], env = {}, name = 'people.csv') {
   writeFileSync(join(folder, name), content)
   const { status, stdout } = spawnSync(process.execPath, ['lib/cli/import.ts', name, '--json', ...args], {
     encoding: 'utf8',
-    env: { NODE_ENV: 'test', PATH: process.env.PATH, INIT_CWD: folder, QUORUM_DATA: folder, ...env },
+    env: { ...commandEnv, INIT_CWD: folder, QUORUM_DATA: folder, ...env },
   })
   return { status, files: readdirSync(folder), ...JSON.parse(stdout) }
 }

@@ -20,6 +20,8 @@ export async function expectRowsOf(release: string, url: string): Promise<void> 
   const emptied = ['public."Session"', 'public."BackupState"', 'public."SiteProblem"']
   const tables = rowCounts(release).filter(([table, rows]) => rows > 0 && !emptied.includes(table))
   expect(tables.length).toBeGreaterThan(15)
-  for (const [table, rows] of tables)
-    expect((await rowsOf(url, `SELECT FROM ${table}`)).length, table).toBeGreaterThanOrEqual(rows)
+
+  const counts = tables.map(([table]) => `(SELECT count(*)::int FROM ${table})`)
+  const [restored] = await rowsOf<{ counts: number[] }>(url, `SELECT ARRAY[${counts.join()}] AS counts`)
+  for (const [at, [table, rows]] of tables.entries()) expect(restored?.counts[at], table).toBeGreaterThanOrEqual(rows)
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import { afterEach, beforeEach, expect, inject, it } from 'vitest'
+import { afterEach, beforeEach, expect, it } from 'vitest'
 import { createSession } from '#domains/people/person/store'
 import { leaveLocalMode } from '#domains/sample/leave-local-mode'
 import { scheduleUpcomingSampleEvents } from '#domains/sample/schedule-upcoming-events'
@@ -20,7 +20,8 @@ import { applyMigrations, migrate, migrateJobQueueTables } from '#lib/db/migrate
 import { readMigrations } from '#lib/db/migrate/read-migration-files'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
-import { copyOfDatabase, emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { aDatabaseWith } from '#tests/integration/support/earlier-schema'
+import { emptyDatabase, migratedDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { databaseUrl } from '#tests/support/database/database'
 import { fingerprint } from '#tests/support/database/dump'
 import { rowsOf } from '#tests/support/database/rows'
@@ -36,9 +37,6 @@ afterEach(async () => {
 })
 
 const server = (text: string, url = databaseUrl) => rowsOf(url, text)
-
-/** The database with all tables, which saves a restore from applying every migration. */
-const { template: migrated } = inject('database')
 
 /** Loads the sample community with its series, texts with special characters, and two jobs: one waiting, one locked. */
 async function fill(): Promise<void> {
@@ -111,7 +109,7 @@ async function aBackupForMembersOnly(): Promise<string> {
 
 it('keeps a site for members only, also when it moves online', async () => {
   const file = await aBackupForMembersOnly()
-  const target = await copyOfDatabase(migrated)
+  const target = await migratedDatabase()
 
   expect(await restoreBackup(target, file)).toMatchObject({ access: 'members' })
   await switchDatabase(target)
@@ -122,7 +120,7 @@ it('keeps a site for members only, also when it moves online', async () => {
 
 it('restores no site for members only under a running server, which takes it for public', async () => {
   const file = await aBackupForMembersOnly()
-  const target = await copyOfDatabase(migrated)
+  const target = await migratedDatabase()
   const listener = newClient(target, 'quorum-listen')
   await listener.connect()
 
@@ -152,7 +150,7 @@ it('is a consistent snapshot while others write', async () => {
   expect(parts.length).toBeGreaterThan(1)
   const file = join(folder, 'moment.gz')
   await writeFile(file, Buffer.concat(parts))
-  const target = await copyOfDatabase(migrated)
+  const target = await migratedDatabase()
   await restoreBackup(target, file)
   expect(await restoredContentOf(target)).toEqual(before)
   expect(await contentOf(databaseUrl)).not.toEqual(before)
@@ -178,15 +176,15 @@ it('restores a backup of an earlier version and migrates it', async () => {
 
 it('runs before migrations of an existing database, and stops them if it fails', async () => {
   const all = (await readMigrations()).migrationDirectories.map(({ path }) => path)
-  const earlier = await emptyDatabase()
+  const done = all.length - 2
+  const earlier = await aDatabaseWith(all.slice(0, done))
   const asked: string[][] = []
-  await applyMigrations(earlier, all.slice(0, 1))
   await expect(migrate(earlier, () => Promise.reject(new Error('no room')))).rejects.toThrow('no room')
-  expect(await server('SELECT count(*)::int AS done FROM _prisma_migrations', earlier)).toEqual([{ done: 1 }])
+  expect(await server('SELECT count(*)::int AS done FROM _prisma_migrations', earlier)).toEqual([{ done }])
   await migrate(earlier, async (pending) => void asked.push(pending))
   await migrate(earlier, async (pending) => void asked.push(pending))
   await migrate(await emptyDatabase(), async (pending) => void asked.push(pending))
-  expect(asked).toEqual([all.slice(1)])
+  expect(asked).toEqual([all.slice(done)])
 })
 
 it.each([
@@ -235,7 +233,7 @@ const hostile: [string, string][] = [
 it('does not run SQL from table or column names in a file', async () => {
   const file = join(folder, 'hostile.gz')
   const text = gunzipSync((await aBackup()).whole).toString('utf8')
-  const target = await copyOfDatabase(migrated)
+  const target = await migratedDatabase()
   for (const [from, to] of hostile) {
     expect(text).toContain(from)
     await writeFile(file, gzipSync(text.replace(from, to)))
@@ -251,7 +249,7 @@ it('restores only into an empty database, once, and again after a failure', asyn
   const { whole, content } = await aBackup()
   const file = join(folder, 'whole.gz')
   await writeFile(file, whole)
-  const target = await copyOfDatabase(migrated)
+  const target = await migratedDatabase()
   const breaking = join(folder, 'breaking.gz')
   const text = gunzipSync(whole).toString('utf8')
   await writeFile(breaking, gzipSync(text.replace('zoe@example.org\t', 'zoe@example.org\ttoo many\t')))

@@ -2,15 +2,10 @@ import { globSync } from 'node:fs'
 import { expect, it, onTestFinished } from 'vitest'
 import { restoreBackup, verifyBackup } from '#lib/db/backup/restore'
 import { newClient } from '#lib/db/connection'
-import {
-  appliedMigrations,
-  applyMigrations,
-  checkMigratable,
-  migrate,
-  withMigrationLock,
-} from '#lib/db/migrate/migrate'
+import { appliedMigrations, checkMigratable, migrate, withMigrationLock } from '#lib/db/migrate/migrate'
 import { previousRelease } from '#lib/db/migrate/previous-release'
 import { migrationNames } from '#lib/db/migrate/read-migration-files'
+import { aDatabaseWith } from '#tests/integration/support/earlier-schema'
 import { emptyDatabase } from '#tests/integration/support/other-database'
 import { rowsOf } from '#tests/support/database/rows'
 
@@ -21,12 +16,6 @@ const ofPreviousRelease = all.slice(0, all.indexOf(previousRelease.lastMigration
 const ofOlderRelease = ofPreviousRelease.slice(0, -1)
 
 const migrationsIn = (url: string) => withMigrationLock(url, appliedMigrations)
-
-async function databaseWith(migrations: string[]): Promise<string> {
-  const url = await emptyDatabase()
-  await applyMigrations(url, migrations)
-  return url
-}
 
 /** A stand-in for a server or a worker. */
 async function connectAs(url: string, name: string) {
@@ -45,7 +34,7 @@ it('is the last release whose backup we keep', async () => {
 })
 
 it('changes nothing while an older release runs, and migrates once that has stopped', async () => {
-  const url = await databaseWith(ofOlderRelease)
+  const url = await aDatabaseWith(ofOlderRelease)
   const connection = await connectAs(url, 'quorum-listen')
   const refusal = /older than .*Stop the site.*systemctl restart quorum/s
   const backUp = () => Promise.reject(new Error('The upgrade has begun.'))
@@ -65,7 +54,7 @@ it('changes nothing while an older release runs, and migrates once that has stop
 })
 
 it('migrates while the previous release runs', async () => {
-  const url = await databaseWith(ofPreviousRelease)
+  const url = await aDatabaseWith(ofPreviousRelease)
   await connectAs(url, 'quorum-listen')
 
   await migrate(url)
@@ -83,7 +72,7 @@ it('restores nothing while a worker runs', async () => {
 })
 
 it('runs on the schema of the next release, but not of the one after that', async () => {
-  const url = await databaseWith(all)
+  const url = await aDatabaseWith(all)
   const needs = (migration = '') => rowsOf(url, `COMMENT ON TABLE _prisma_migrations IS '${migration}'`)
   expect(await rowsOf(url, `SELECT obj_description('_prisma_migrations'::regclass) AS needs`)).toEqual([
     { needs: previousRelease.lastMigration },

@@ -8,13 +8,15 @@ import { deleteOwnAccount } from '#domains/privacy/commands'
 import { writeBackup } from '#lib/db/backup/backup'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
-import { applyMigrations, migrate } from '#lib/db/migrate/migrate'
+import { newClient } from '#lib/db/connection'
+import { migrate } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/read-migration-files'
 import { newId } from '#lib/ids'
-import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { aDatabaseWith } from '#tests/integration/support/earlier-schema'
+import { switchDatabase } from '#tests/integration/support/other-database'
 import { aMember, anEvent, valued } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
-import { insertions, rowsOf, type TableRow } from '#tests/support/database/rows'
+import { insertions, type TableRow } from '#tests/support/database/rows'
 
 // Up to 0.15.0, an organizer could publish a planned talk as a line on its event's page.
 
@@ -44,13 +46,20 @@ const wish: Talk = { line: 'A wish', offer: { answers: { side: 'learn', topic: '
 const talks = [...shown, ...notShown, wish].map((talk, at) => ({ ...talk, id: newId(), at }))
 const idOf = (line: string) => talks.find((talk) => talk.line === line)?.id
 
-/** A database from just before the change. Its event and people are copies of today's, as far as it has their columns. */
+/** A database from just before the change. */
+async function anEmptyOldDatabase(): Promise<string> {
+  const all = await migrationNames()
+  return aDatabaseWith(all.slice(0, all.indexOf('20270108212000_talks_as_with_rows')))
+}
+
+/** The same with the talks. Its event and people are copies of today's, as far as it has their columns. */
 async function anOldDatabase(): Promise<string> {
   const [event, olga] = [await anEvent(), await aMember('Olga', 'organizer')]
-  const [url, all] = [await emptyDatabase(), await migrationNames()]
-  await applyMigrations(url, all.slice(0, all.indexOf('20270108212000_talks_as_with_rows')))
+  const url = await anEmptyOldDatabase()
+  const client = newClient(url, 'quorum-test')
+  await client.connect()
   const copy = (table: string, row: object) =>
-    rowsOf(url, `INSERT INTO "${table}" SELECT * FROM jsonb_populate_record(NULL::"${table}", $1)`, [row])
+    client.query(`INSERT INTO "${table}" SELECT * FROM jsonb_populate_record(NULL::"${table}", $1)`, [row])
   const person = await db().person.findUniqueOrThrow({ where: { id: olga.id } })
   await copy('Person', person)
   const { id: seriesId } = valued(await createSeries(olga, seriesInput()))
@@ -75,8 +84,9 @@ async function anOldDatabase(): Promise<string> {
       ['AuditEntry', { id: newId(), actorId: olga.id, act: 'topic-published', subject: 'offer', subjectId: id }],
       ['EventRole', { eventId, personId, role: hasRole ? 'speaker' : 'host' }],
     ]
-    await rowsOf(url, ...insertions(rows))
+    await client.query(...insertions(rows))
   }
+  await client.end()
   return url
 }
 
@@ -88,7 +98,7 @@ async function upgraded(url: string): Promise<string> {
 async function restored(url: string): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'talks-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  const [file, target] = [join(folder, 'backup.gz'), await emptyDatabase()]
+  const [file, target] = [join(folder, 'backup.gz'), await anEmptyOldDatabase()]
   await writeBackup(url, createWriteStream(file))
   await restoreBackup(target, file)
   return target

@@ -2,19 +2,40 @@ import { readFileSync } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import { expect } from 'vitest'
 import type { GET } from '#app/api/boards/[boardId]/route'
+import { BackupLines } from '#lib/db/backup/line-reader'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { env, setEnv } from '#lib/env'
 import { withRequestContext } from '#lib/http/request-context'
 import { aCopyOf } from '#tests/integration/support/database-template'
+import { aDatabaseWith } from '#tests/integration/support/earlier-schema'
 import { switchDatabase } from '#tests/integration/support/other-database'
 import { installClock, setClock } from '#tests/season/clock'
 
 export const backupFileOf = (release: string): string => `tests/fixtures/releases/${release}.backup.gz`
 
-/** Creates a database for this test with a release's backup, restored and migrated. Returns its URL. */
+/** The migrations that a backup's rows are for. */
+async function migrationsOf(file: string): Promise<string[]> {
+  const lines = new BackupLines(file)
+  try {
+    return (await lines.head()).migrations
+  } finally {
+    await lines.close()
+  }
+}
+
+/** Creates a database for this test with the empty tables of a backup, so that a restore needn't create them. */
+export async function aDatabaseFor(file: string): Promise<string> {
+  return aDatabaseWith(await migrationsOf(file))
+}
+
+/**
+ * Creates a database for this test with a release's backup, restored and migrated. Returns its URL. The restore finds the
+ * release's empty tables ready. old-backup.test.ts lets it create them.
+ */
 export async function aRestoredBackup(release: string): Promise<string> {
-  const fill = (url: string) => restoreBackup(url, backupFileOf(release))
-  const { url } = await aCopyOf({ key: `backup of ${release}`, start: 'without-tables', fill })
+  const file = backupFileOf(release)
+  const start = { migrations: await migrationsOf(file) }
+  const { url } = await aCopyOf({ key: `backup of ${release}`, start, fill: (empty) => restoreBackup(empty, file) })
   return url
 }
 

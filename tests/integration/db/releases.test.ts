@@ -47,6 +47,7 @@ import { claimOf } from '#tests/integration/support/life'
 import { deliver, mailbox } from '#tests/integration/support/mails'
 import { publishAndSendNow } from '#tests/integration/support/notes'
 import { switchDatabase } from '#tests/integration/support/other-database'
+import { reused } from '#tests/integration/support/reused'
 import { aWebhook } from '#tests/integration/support/webhooks'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, codeOf, fromNow, hour, linkOf, valued } from '#tests/support/community/factories'
@@ -178,11 +179,11 @@ it('ends open links in a restore, and still deletes a former address with its pe
 
 const exportOf = (release: string) => readFileSync(`tests/fixtures/releases/${release}.export.zip`)
 
-async function importExport(release: string) {
+const importExport = reused(async (release: string) => {
   await seedEmptySite('A new site')
   valued(await importFile(null, { name: 'export.zip', bytes: exportOf(release) }, {}))
   return { organizer: await aMember('Otto', 'organizer') }
-}
+})
 
 /** 0.12.0 had outdated rules for Vancouver. There, the local time must stay, but what follows from it may be corrected. */
 function withoutOutdatedInstants(event: Record<string, unknown>) {
@@ -1000,12 +1001,11 @@ it('keeps the date of a draft message of 0.16.0, and leaves out the vote of a gu
 it('knows a takeaway that was taken back in 0.16.0 by its hash', async () => {
   onTestFinished(await openReleasedSite('0.16.0'))
   const { id } = await eventCalled('Taken back')
-  const notes = () => db().notes.findUniqueOrThrow({ where: { eventId: id } })
-  const { markdown, revision } = await notes()
+  const otto = await aMember('Otto', 'organizer')
+  const { markdown, revision } = await db().notes.findUniqueOrThrow({ where: { eventId: id } })
+  const saveWith = (line: string) => saveNotes(otto, id, { markdown: `${markdown}\n- ${line}`, revision })
 
-  const typedAgain = { markdown: `${markdown}\n- I will sell my grinder\n- Descale it first`, revision }
-  expect(codeOf(await saveNotes(await aMember('Otto', 'organizer'), id, typedAgain))).toBe('ok')
-
-  expect((await notes()).markdown).toContain('Descale it first')
-  expect((await notes()).markdown).not.toContain('grinder')
+  expect(markdown).not.toContain('grinder')
+  expect(codeOf(await saveWith('I will sell my grinder'))).toBe('private-text')
+  expect(codeOf(await saveWith('Descale it first'))).toBe('ok')
 })

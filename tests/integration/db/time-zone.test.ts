@@ -5,6 +5,8 @@ import { newClient, newPool, readServerDefaultTimeZone, UtcClient } from '#lib/d
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { correctShiftedTimes } from '#lib/db/migrate/shifted-times'
+import { aRestoredBackup } from '#tests/integration/db/released-site'
+import { aDatabaseWith } from '#tests/integration/support/earlier-schema'
 import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { databaseUrl } from '#tests/support/database/database'
 import { rowsOf } from '#tests/support/database/rows'
@@ -94,8 +96,9 @@ async function expectRightHistory(url: string): Promise<void> {
 
 /** The database of the backup as 0.2.0 left it. */
 async function stoppedSite(): Promise<string> {
-  const url = await emptyDatabase()
-  await loadBackup(url, shiftedBackup, (await verifyBackup(shiftedBackup)).head)
+  const { head } = await verifyBackup(shiftedBackup)
+  const url = await aDatabaseWith(head.migrations)
+  await loadBackup(url, shiftedBackup, head)
   return url
 }
 
@@ -121,7 +124,5 @@ it('corrects a backup from Los Angeles time on a server in another zone', async 
 })
 
 it('leaves times that were written in UTC alone', async () => {
-  const url = await emptyDatabase()
-  await restoreBackup(url, 'tests/fixtures/releases/0.2.0.backup.gz')
-  await expectRightTimes(url)
+  await expectRightTimes(await aRestoredBackup('0.2.0'))
 })

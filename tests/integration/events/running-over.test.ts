@@ -1,5 +1,5 @@
 import { zipSync } from 'fflate'
-import { beforeEach, describe, expect, inject, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { Hub } from '#domains/board/live/hub'
 import type { Meeting, Phase } from '#domains/board/model/state'
 import { getBoard } from '#domains/board/queries'
@@ -22,10 +22,10 @@ import { accepted, aGuestOfRoom, aMember, aTopic, codeOf, run, watch } from '#te
 import { actorOf } from '#tests/integration/support/closed-meeting'
 import { exported } from '#tests/integration/support/community'
 import { outbox } from '#tests/integration/support/mails'
+import { shareMovingClock } from '#tests/integration/support/moving-clock'
 import { publishAndSendNow } from '#tests/integration/support/notes'
-import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { waitingForLocks } from '#tests/integration/support/statements'
-import { installClock, setClock } from '#tests/season/clock'
+import { setClock } from '#tests/season/clock'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { anEvent, aMember as aSignedIn } from '#tests/support/community/factories'
 
@@ -34,12 +34,7 @@ const at = (time: string) => new Date(`${date}T${time}Z`)
 const skipTo = (time: string) => setClock(+at(time))
 const plan = { date, startTime: '18:00', endTime: '19:00', timeZone: 'UTC' }
 
-beforeEach(async () => {
-  const url = await copyOfDatabase(inject('database').template)
-  onTestFinished(await installClock(url))
-  await switchDatabase(url)
-  await skipTo('12:00')
-})
+shareMovingClock(`${date}T12:00Z`)
 
 /** The process's connection for notifications leads to the worker's database, and other files still need it. */
 function listenOnThisDatabase(): void {

@@ -21,7 +21,7 @@ import { restoreBackup } from '#lib/db/backup/restore'
 import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { type BucketSettings, env, setEnv } from '#lib/env'
 import { dayMs, minuteMs } from '#lib/time/lengths'
-import { emptyDatabase } from '#tests/integration/support/other-database'
+import { migratedDatabase } from '#tests/integration/support/other-database'
 import { freePort } from '#tests/support/network/ports'
 import { backupNameAt, readOnlyKey, type Storage, startStorage, storageKey } from '#tests/support/network/storage'
 import { needsProc } from '#tests/support/runner/needs'
@@ -109,7 +109,7 @@ it('takes the daily backup, whose restored database gets a folder of its own', a
   expect(readFileSync(file)).toEqual(readFileSync(join(backups(), first?.name ?? '')))
 
   await s3.putObject(`${own}/${daysOld(90)}`, 'old')
-  setEnv({ ...env(), directUrl: await emptyDatabase() })
+  setEnv({ ...env(), directUrl: await migratedDatabase() })
   await restoreBackup(env().directUrl, file)
   await saveBackup(backups(), env().directUrl)
   await copy()

@@ -29,7 +29,7 @@ import { type Env, env, setEnv } from '#lib/env'
 import { livenessLockNamespace } from '#lib/jobs/dead-worker-detection'
 import { startWorker } from '#lib/jobs/worker'
 import { deliver, mailbox, queued } from '#tests/integration/support/mails'
-import { emptyDatabase } from '#tests/integration/support/other-database'
+import { migratedDatabase } from '#tests/integration/support/other-database'
 import { aMember, valued } from '#tests/support/community/factories'
 import { databaseUrl } from '#tests/support/database/database'
 import { rowsOf } from '#tests/support/database/rows'
@@ -178,7 +178,7 @@ describe('the daily backup', () => {
   it('can be restored, and is due at once on the new machine', async () => {
     await aMember('Olga', 'organizer')
     await backUp(0)
-    const target = await emptyDatabase()
+    const target = await migratedDatabase()
     await restoreBackup(target, join(backups(), files()[0] ?? ''))
     expect(await rowsOf(target, 'SELECT "name" FROM "Person"')).toEqual([{ name: 'Olga' }])
     expect(await rowsOf(target, 'SELECT * FROM "BackupState"')).toEqual([])

@@ -12,7 +12,7 @@ import { applyMigrations, migrateJobQueueTables } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/read-migration-files'
 import { changeAddress } from '#tests/integration/support/change-address'
 import { exported, type Files } from '#tests/integration/support/community'
-import { emptyDatabase } from '#tests/integration/support/other-database'
+import { aDatabaseWith } from '#tests/integration/support/earlier-schema'
 import { aMember, anEvent, rsvpsOf, valued } from '#tests/support/community/factories'
 import { resetDatabase } from '#tests/support/database/database'
 import { rowsOf } from '#tests/support/database/rows'
@@ -107,8 +107,8 @@ it('keeps them out after a move to another site, except those who had come back'
 })
 
 it('retires the former addresses that an earlier release still knows', async () => {
-  const [url, names] = [await emptyDatabase(), await migrationNames()]
-  await applyMigrations(url, names.slice(0, names.indexOf('20261226085512_links_with_periods') + 1))
+  const names = await migrationNames()
+  const url = await aDatabaseWith(names.slice(0, names.indexOf('20261226085512_links_with_periods') + 1))
   await migrateJobQueueTables(url)
   await rowsOf(
     url,

@@ -66,8 +66,9 @@ async function derived(): Promise<Record<string, string[]>> {
   return rows
 }
 
+// An import writes ten notes at a time.
 it.each([
-  ['published notes', false, 55],
+  ['published notes', false, 23],
   ['drafts', true, 3],
 ])('writes %s as the editor does, one by one', async (_, draft, count) => {
   await aLibrary()

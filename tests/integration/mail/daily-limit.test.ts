@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, inject, it, onTestFinished } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { previewEditOrStatusChange } from '#domains/events/changes/queries'
 import { cancelEvent, restoreEvent } from '#domains/events/edit/commands'
 import { announceEvent, startAllDueAnnouncements } from '#domains/events/invitations/commands'
@@ -27,20 +27,17 @@ import {
   timesIn,
 } from '#tests/integration/support/invited-people'
 import { jobs, mailbox, outbox } from '#tests/integration/support/mails'
-import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { shareMovingClock } from '#tests/integration/support/moving-clock'
 import { aSubscriber, threeEvents } from '#tests/integration/support/three-events'
-import { installClock, setClock } from '#tests/season/clock'
+import { setClock } from '#tests/season/clock'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, day, hour, valued } from '#tests/support/community/factories'
 
 let organizer: Member
 
-beforeEach(async () => {
-  const url = await copyOfDatabase(inject('database').template)
-  onTestFinished(await installClock(url))
-  await switchDatabase(url)
-  await setClock(Date.parse('2031-01-01T12:00:00Z'))
+shareMovingClock('2031-01-01T12:00:00Z')
 
+beforeEach(async () => {
   await createSite(db(), { name: 'Coffee Chat', stage: 'ready' })
   organizer = await aMember('Orla', 'organizer')
 })

@@ -1,5 +1,5 @@
 import PostalMime from 'postal-mime'
-import { beforeEach, expect, inject, it, onTestFinished } from 'vitest'
+import { beforeEach, expect, it, onTestFinished } from 'vitest'
 import { POST as rsvp } from '#app/api/events/[slug]/rsvps/route'
 import { POST as answerInvitation } from '#app/api/invitations/[token]/route'
 import { POST as confirmRsvp } from '#app/api/rsvps/[token]/route'
@@ -14,24 +14,22 @@ import { env, setEnv } from '#lib/env'
 import { asksForPress, postForm, postFormAsPerson, postPageForm } from '#tests/integration/support/forms'
 import { announce, timesIn } from '#tests/integration/support/invited-people'
 import { outbox } from '#tests/integration/support/mails'
-import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { shareMovingClock } from '#tests/integration/support/moving-clock'
 import { aSubscriber } from '#tests/integration/support/three-events'
-import { installClock, setClock } from '#tests/season/clock'
+import { setClock } from '#tests/season/clock'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, day, hour, valued } from '#tests/support/community/factories'
 import { startSmtp } from '#tests/support/mail/smtp'
 
 // One event on a plan of 100 emails in any 24 hours. A refused email makes `runDueJobs` throw.
 
-const start = Date.parse('2031-01-01T18:00:00Z')
+const firstEvening = '2031-01-01T18:00:00Z'
+const start = Date.parse(firstEvening)
 const taken: { to: string; at: number; message: string }[] = []
 
-beforeEach(async () => {
-  const url = await copyOfDatabase(inject('database').template)
-  onTestFinished(await installClock(url))
-  await switchDatabase(url)
-  await setClock(start)
+shareMovingClock(firstEvening)
 
+beforeEach(async () => {
   const smtp = await startSmtp()
   smtp.replies.message = (to, message) => {
     if (taken.filter(({ at }) => at > Date.now() - day).length >= 100) return '550 Daily sending quota reached'

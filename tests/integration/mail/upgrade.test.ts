@@ -3,14 +3,13 @@ import { adviceByCause } from '#domains/mail/rules-delivery-failures'
 import { applyMigrations, migrateJobQueueTables } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/read-migration-files'
 import { newId } from '#lib/ids'
-import { emptyDatabase } from '#tests/integration/support/other-database'
+import { aDatabaseWith } from '#tests/integration/support/earlier-schema'
 import { meetingRow } from '#tests/support/community/meeting'
 import { insertion, rowsOf } from '#tests/support/database/rows'
 
 it('tells the subscriptions that a bounce ended in 0.2.0 from those that people ended, and keeps a working hook', async () => {
-  const url = await emptyDatabase()
   const names = await migrationNames()
-  await applyMigrations(url, names.slice(0, names.indexOf('20261224022700_search_newest') + 1))
+  const url = await aDatabaseWith(names.slice(0, names.indexOf('20261224022700_search_newest') + 1))
   await migrateJobQueueTables(url)
   await rowsOf(
     url,
@@ -35,9 +34,8 @@ it('tells the subscriptions that a bounce ended in 0.2.0 from those that people 
 })
 
 it('derives the cause of failures that 0.4.0 stored only as text', async () => {
-  const url = await emptyDatabase()
   const names = await migrationNames()
-  await applyMigrations(url, names.slice(0, names.indexOf('20261226232054_board_drafts') + 1))
+  const url = await aDatabaseWith(names.slice(0, names.indexOf('20261226232054_board_drafts') + 1))
   const [main, broadcast] = ['MAIL_URL', 'MAIL_BROADCAST_URL']
   const refused = 'refused it with 451 at RCPT TO. It said: 451 at DATA. It said: no'
   const refusal = ['RCPT TO', '451 at DATA. It said: no']

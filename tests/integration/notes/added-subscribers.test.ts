@@ -12,12 +12,15 @@ import { deleteOwnAccount } from '#domains/privacy/commands'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { timesIn } from '#tests/integration/support/invited-people'
+import { shareMovingClock } from '#tests/integration/support/moving-clock'
 import { publishAndSendNow, stopSharing } from '#tests/integration/support/notes'
 import { aSubscriber } from '#tests/integration/support/three-events'
 import { aMember, codeOf, valued } from '#tests/support/community/factories'
-import { aSmallGroup, notesMailTo, readersAfter, takeaway } from './small-group.ts'
+import { aSmallGroup, morning, notesMailTo, readersAfter, takeaway } from './small-group.ts'
 
 // The checkbox “Also email the subscribers”, and the button that emails them later.
+
+shareMovingClock(morning)
 
 const checked = { emailsSubscribers: true }
 const withoutCheckbox = ['ana', 'bo', 'dee', 'wes']

@@ -10,16 +10,19 @@ import { newId } from '#lib/ids'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { outbox } from '#tests/integration/support/mails'
 import { valued } from '#tests/support/community/factories'
-import { aRunningMeeting } from './drafted-meeting.ts'
+import { aRunningMeeting, reusedMeetingAfter } from './drafted-meeting.ts'
 
 const secret = 'Our office closes in May.'
 
 /** The board is closed, and an editor has cut `secret` from its draft. */
-async function afterACut() {
-  const meeting = await aRunningMeeting()
+const aMeetingWithCut = reusedMeetingAfter(async (meeting) => {
   await meeting.send({ type: 'add-line', topicId: meeting.rooms, kind: 'note', text: secret })
   await meeting.close()
   await meeting.save((await meeting.draft()).replace(`- ${secret}`, ''))
+})
+
+async function afterACut() {
+  const meeting = await aMeetingWithCut()
 
   const offers = async () => {
     const { missing } = await meeting.organizerActor()

@@ -8,10 +8,13 @@ import { emailNotesToGuests } from '#domains/notes/emails/commands'
 import { blockPerson } from '#domains/organize/commands-block-person'
 import { setOwnSubscription } from '#domains/people/subscriptions/commands'
 import { db } from '#lib/db/client'
+import { shareMovingClock } from '#tests/integration/support/moving-clock'
 import { stopSharing } from '#tests/integration/support/notes'
 import { setClock } from '#tests/season/clock'
 import { codeOf, valued } from '#tests/support/community/factories'
-import { aSmallGroup, readersAfter } from './small-group.ts'
+import { aSmallGroup, morning, readersAfter } from './small-group.ts'
+
+shareMovingClock(morning)
 
 const everyone = ['ana', 'dee', 'uma', 'una', 'wes']
 

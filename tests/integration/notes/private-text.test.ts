@@ -12,7 +12,7 @@ import { textOfMissingItem, withMissingItems } from '#domains/notes/text/rules-m
 import { deletePersonAsOrganizer } from '#domains/privacy/commands'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { aRunningMeeting } from '#tests/integration/notes/drafted-meeting'
+import { reusedMeetingAfter } from '#tests/integration/notes/drafted-meeting'
 import { accepted, codeOf, run } from '#tests/integration/support/board'
 import { openTopic } from '#tests/integration/support/topic-edits'
 import { runDueJobs } from '#tests/support/community/due-jobs'
@@ -22,13 +22,16 @@ import { uploadOf } from '#tests/support/text/imports'
 const call = 'https://tea.example.org/live_stream'
 
 /** Rooms has Zora's action and her note, and she has a takeaway. The board is closed. */
-async function aDraft() {
-  const meeting = await aRunningMeeting()
-  const { eventId, organizer, zora, rooms, send, close, notes, organizerActor } = meeting
+const aClosedBoard = reusedMeetingAfter(async ({ eventId, zora, rooms, send, close }) => {
   await db().event.update({ where: { id: eventId }, data: { joinUrl: call } })
   await send({ type: 'add-line', topicId: rooms, kind: 'note', text: 'The cellar is *damp*' }, zora)
   await close()
   await send({ type: 'set-takeaway', text: 'I will quit in March' }, zora)
+})
+
+async function aDraft() {
+  const meeting = await aClosedBoard()
+  const { eventId, organizer, zora, notes, organizerActor } = meeting
 
   const write = async (command: typeof saveNotes, change: Partial<NotesInput> = {}) => {
     const { markdown, revision } = await notes()

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { rerenderAllStoredMarkdown, textTables } from '#domains/notes/rerender-markdown'
-import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
 import { asPrismaJson } from '#lib/db/json'
 import { newId } from '#lib/ids'
 import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { aRestoredBackup } from '#tests/integration/db/released-site'
+import { switchDatabase } from '#tests/integration/support/other-database'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { anEvent } from '#tests/support/community/factories'
 
@@ -54,18 +54,14 @@ it('knows every table with a tree', async () => {
 })
 
 it('runs after a backup of an earlier release is restored', async () => {
-  const url = await emptyDatabase()
-  await restoreBackup(url, 'tests/fixtures/releases/0.1.0.backup.gz')
-  await switchDatabase(url)
+  await switchDatabase(await aRestoredBackup('0.1.0'))
   await db().notes.updateMany({ data: { markdown: 'List<String>' } })
   await runDueJobs()
   expect(await db().notes.findMany()).toMatchObject([renderMarkdownOrThrow('List<String>')])
 })
 
 it('finds the topics below “What we discussed” in the notes of 0.7.0', async () => {
-  const url = await emptyDatabase()
-  await restoreBackup(url, 'tests/fixtures/releases/0.7.0.backup.gz')
-  await switchDatabase(url)
+  await switchDatabase(await aRestoredBackup('0.7.0'))
   const { eventId } = await db().notes.findFirstOrThrow({ where: { status: 'published' } })
   const markdown = '## Welcome\n\n## What we discussed\n\n### Kettles'
   await db().notes.update({ where: { eventId }, data: { markdown, tree: treeOf(markdown) } })

@@ -16,9 +16,12 @@ import { getNotes, getNotesForEditor } from '#domains/notes/queries'
 import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
+import { shareMovingClock } from '#tests/integration/support/moving-clock'
 import { readersOnPage, stopSharing } from '#tests/integration/support/notes'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
-import { aSmallGroup, notesMailTo, readersAfter, takeaway } from './small-group.ts'
+import { aSmallGroup, morning, notesMailTo, readersAfter, takeaway } from './small-group.ts'
+
+shareMovingClock(morning)
 
 async function sharedNotes() {
   const group = await aSmallGroup()

@@ -8,21 +8,22 @@ import { createSite } from '#domains/site/store'
 import { workers } from '#domains/wire'
 import { db } from '#lib/db/client'
 import { announce, decline, timesIn } from '#tests/integration/support/invited-people'
+import { reusedWithItsTime } from '#tests/integration/support/moving-clock'
 import { aSubscriber, threeEvents } from '#tests/integration/support/three-events'
 import { setClock } from '#tests/season/clock'
-import { openSeasonDatabase } from '#tests/season/open-database'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, valued } from '#tests/support/community/factories'
 
 export const takeaway = 'Clocks drift <b>& stall</b>'
 
+/** For `shareMovingClock`, which the group needs. */
+export const morning = '2031-03-03T09:00:00Z'
+
 /**
  * A series' event that was yesterday, with an empty draft. Ana had its only seat, and Bo asked for the notes. The others are
  * subscribers: Dee can't make it, Wes stayed on the waitlist, and Uma and Una didn't answer. Una has no account.
  */
-export async function aSmallGroup() {
-  await openSeasonDatabase()
-  await setClock(Date.parse('2031-03-03T09:00:00Z'))
+const theDayAfter = reusedWithItsTime(async () => {
   await createSite(db(), { name: 'Coffee Chat', stage: 'ready' })
   const { olga, id: seriesId, first: id, second } = await threeEvents({ capacity: '1' })
   const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
@@ -37,6 +38,13 @@ export async function aSmallGroup() {
   const { slug } = await db().event.update({ where: { id }, data: timesIn(-1) })
   valued(await requestNotesAsMember(bo, slug))
   valued(await startNotes(olga, id))
+  return { id, slug, seriesId, second, olga, ana, bo, dee, wes, uma }
+})
+
+/** That group, with ways to write its notes and to see who gets them. */
+export async function aSmallGroup() {
+  const group = await theDayAfter()
+  const { id, olga } = group
 
   const attempt = async (command: typeof saveNotes, change: object = {}, editor = olga) => {
     const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId: id } })
@@ -49,7 +57,9 @@ export async function aSmallGroup() {
   const link = async () => valued(await getNotesForEditor(olga, id)).sharedUrl ?? ''
 
   return {
-    ...{ id, slug, seriesId, second, olga, ana, bo, dee, wes, uma, attempt, link },
+    ...group,
+    attempt,
+    link,
     write: async (...given: Parameters<typeof attempt>) => valued(await attempt(...given)),
     key: async () => new URL(await link()).searchParams.get('key') ?? '',
     pending: () => getPendingNotesEmails(olga, id),

@@ -8,19 +8,19 @@ import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
 import { getThankYouPreview } from '#domains/notes/emails/queries-preview'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
+import { shareMovingClock } from '#tests/integration/support/moving-clock'
 import { publishAndSendNow } from '#tests/integration/support/notes'
 import { aSubscriber } from '#tests/integration/support/three-events'
 import { setClock } from '#tests/season/clock'
-import { openSeasonDatabase } from '#tests/season/open-database'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/community/factories'
 
 const minute = 60_000
 
+shareMovingClock('2031-03-03T09:00:00Z')
+
 /** Ana had a seat at an event that is over. Bo asks for its notes. */
 async function theMorningAfter() {
-  await openSeasonDatabase()
-  await setClock(Date.parse('2031-03-03T09:00:00Z'))
   const [olga, ana, bo] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await aMember('Bo')]
   const { id, slug } = await anEvent()
   valued(await rsvpAsMember(ana, id))

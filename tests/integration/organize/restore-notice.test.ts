@@ -8,8 +8,8 @@ import { restoreBackup } from '#lib/db/backup/restore'
 import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { db } from '#lib/db/client'
 import { type Env, env } from '#lib/env'
-import { backupFileOf } from '#tests/integration/db/released-site'
-import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { aDatabaseFor, backupFileOf } from '#tests/integration/db/released-site'
+import { switchDatabase } from '#tests/integration/support/other-database'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent } from '#tests/support/community/factories'
 
@@ -33,7 +33,7 @@ async function backUpIn(mode: Env['mode']): Promise<string> {
 }
 
 async function restoreIn(mode: Env['mode'], file: string): Promise<void> {
-  const url = await emptyDatabase()
+  const url = await aDatabaseFor(file)
   runIn(mode)
   await restoreBackup(url, file)
   await switchDatabase(url)

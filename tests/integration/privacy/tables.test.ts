@@ -16,7 +16,6 @@ import { valued } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
 import { databaseUrl } from '#tests/support/database/database'
 import { tablesThatHold } from '#tests/support/database/dump'
-import { rowsOf } from '#tests/support/database/rows'
 
 // Every table counts as personal unless it is listed here. A personal table needs a row in `aPersonEverywhere`, and a place
 // in the download, in deletion and on the privacy page.
@@ -131,7 +130,8 @@ it('lists only columns that exist', async () => {
 it('has every personal table in the download', async () => {
   const ana = await aPersonEverywhere()
   const download = async () => JSON.stringify({ ...valued(await getOwnData(ana)), about: '' })
-  const withoutTriggers = (sql: string) => rowsOf(databaseUrl, `SET session_replication_role = replica; ${sql}`)
+  const withoutTriggers = (sql: string) =>
+    db().$executeRawUnsafe(`DO $$ BEGIN SET LOCAL session_replication_role = replica; ${sql}; END $$`)
   const missing: string[] = []
   // A table is in the download if the download changes, or fails, without its rows.
   for (const table of new Set((await personalColumns()).map(tableOf))) {

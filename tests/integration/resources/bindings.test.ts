@@ -16,15 +16,15 @@ import {
 import { getResources } from '#domains/resources/queries-library'
 import { seedEmptySite } from '#domains/sample/seed'
 import { visitor } from '#lib/auth/actor'
-import { restoreBackup } from '#lib/db/backup/restore'
 import { db, transaction } from '#lib/db/client'
 import { asPrismaJson } from '#lib/db/json'
 import { textOf } from '#lib/markdown/excerpt'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { linksIn } from '#lib/markdown/wiki'
+import { aRestoredBackup } from '#tests/integration/db/released-site'
 import { exported } from '#tests/integration/support/community'
 import { aPage, aPaper, notesOn, rewrite } from '#tests/integration/support/mentions'
-import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { switchDatabase } from '#tests/integration/support/other-database'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 import { resetDatabase } from '#tests/support/database/database'
@@ -233,9 +233,7 @@ it('redirects the former address of a topic only if that was public', async () =
 })
 
 it('binds the stored links of release 0.3.0 to what they led to', async () => {
-  const url = await emptyDatabase()
-  await restoreBackup(url, 'tests/fixtures/releases/0.3.0.backup.gz')
-  await switchDatabase(url)
+  await switchDatabase(await aRestoredBackup('0.3.0'))
   const bindings = () => db().linkBinding.findMany({ orderBy: [{ source: 'asc' }, { key: 'asc' }] })
   const bound = await bindings()
   const topic = await db().notesTopic.findFirstOrThrow({ where: { title: 'Permission flags' } })

@@ -4,9 +4,10 @@ import { findResourceByUrl } from '#domains/resources/mentions/store'
 import { getLibrary } from '#domains/resources/queries-library'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { applyMigrations, migrate } from '#lib/db/migrate/migrate'
+import { migrate } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/read-migration-files'
-import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { aDatabaseWith } from '#tests/integration/support/earlier-schema'
+import { switchDatabase } from '#tests/integration/support/other-database'
 import { aMember, valued } from '#tests/support/community/factories'
 import { rowsOf } from '#tests/support/database/rows'
 
@@ -24,10 +25,9 @@ const olderLibrary = `
       '[{"url": "https://doi.org/10.5555%2Ftea"}, {"url": "https://doi.org/10.5555/tea"}, {"url": "https://arxiv.org/abs/2401.00001"}]')`
 
 it('computes stored keys again in an upgrade, and keeps entries that then have the same link', async () => {
-  const database = await emptyDatabase()
   const names = await migrationNames()
   const upgrade = names.findIndex((name) => name.endsWith('_link_forms_and_title_order'))
-  await applyMigrations(database, names.slice(0, upgrade))
+  const database = await aDatabaseWith(names.slice(0, upgrade))
   await rowsOf(database, olderLibrary)
   await migrate(database)
   await switchDatabase(database)

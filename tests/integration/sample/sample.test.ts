@@ -35,7 +35,6 @@ import { deliver, mailbox, outbox } from '#tests/integration/support/mails'
 import { replay, withoutWords } from '#tests/support/board/replay'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember } from '#tests/support/community/factories'
-import { databaseUrl } from '#tests/support/database/database'
 import { fingerprint } from '#tests/support/database/dump'
 
 const now = new Date('2026-11-20T12:00:00Z')
@@ -94,7 +93,7 @@ it('loads the community with its events, notes, people and library', async () =>
 })
 
 it('has a made-up past year with closed boards, notes, links, actions and a topic that returns', async () => {
-  await seedSample(now)
+  await openSample(now)
   const where = { slug: { startsWith: 'sample-' } }
   const past = await db().event.findMany({ where, orderBy: { date: 'asc' }, include: { notes: true } })
   expect(past.map(({ date }) => date)).toEqual(
@@ -137,7 +136,7 @@ it('has a made-up past year with closed boards, notes, links, actions and a topi
 })
 
 it('has guests at each made-up event: new and returning ones, most of whom came and rated it', async () => {
-  await seedSample(now)
+  await openSample(now)
   const past = await db().event.findMany({ orderBy: { date: 'asc' }, include: { rsvps: true } })
   expect(past.slice(0, events.length).flatMap(({ rsvps }) => rsvps)).toEqual([])
   const seen = new Set<string>()
@@ -196,16 +195,16 @@ it('has invited its guests, and has new subscribers whose invitation arrives', a
 })
 
 it('is idempotent, also in another month', async () => {
-  await seedSample(new Date('2026-06-20T12:00:00Z'))
+  await openSample(now)
   await scheduleUpcomingSampleEvents(now)
-  const before = await fingerprint(databaseUrl)
-  await seedSample()
+  const before = await fingerprint(env().databaseUrl)
+  await seedSample(new Date('2027-04-20T12:00:00Z'))
   await scheduleUpcomingSampleEvents(now)
-  expect(await fingerprint(databaseUrl)).toEqual(before)
+  expect(await fingerprint(env().databaseUrl)).toEqual(before)
 })
 
 it('keeps changes by users, and adds what is missing', async () => {
-  await seedSample()
+  await openSample()
   await db().site.update({ where: { id: 1 }, data: { name: 'Renamed' } })
   await db().event.updateMany({ where: { slug: '2023-05-10-coffee-chat-02' }, data: { title: 'Ours' } })
   await db().notes.updateMany({ data: { markdown: 'Edited' } })
@@ -307,7 +306,7 @@ it("creates a community from its name once, without the sample's events", async 
 })
 
 it('refuses to load in production', async () => {
-  await seedSample()
+  await openSample()
   const local = env()
   setEnv({ ...local, mode: 'production' })
   try {

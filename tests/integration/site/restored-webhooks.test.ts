@@ -14,8 +14,8 @@ import { restoreBackup } from '#lib/db/backup/restore'
 import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { db } from '#lib/db/client'
 import { type Env, env, setEnv } from '#lib/env'
-import { backupFileOf } from '#tests/integration/db/released-site'
-import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { aDatabaseFor, backupFileOf } from '#tests/integration/db/released-site'
+import { switchDatabase } from '#tests/integration/support/other-database'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/community/factories'
 
@@ -52,7 +52,7 @@ beforeEach(async () => {
 /** Continues in a restored copy of the database. */
 async function moveTo(mode: Env['mode'], backup?: string): Promise<void> {
   const file = backup ?? (await saveBackup(folder, env().directUrl)).file
-  const url = await emptyDatabase()
+  const url = await aDatabaseFor(file)
 
   vi.stubEnv('SITE_URL', mode === 'production' ? 'https://meet.example.org' : '')
   await restoreBackup(url, file)

@@ -2,6 +2,7 @@ import { expect } from 'vitest'
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { aBoard, aMember, run } from '#tests/integration/support/board'
+import { reused } from '#tests/integration/support/reused'
 import { fromNow, hour } from '#tests/support/community/factories'
 
 type Signed = Awaited<ReturnType<typeof aMember>>
@@ -42,7 +43,7 @@ export async function aRecentMeeting() {
 }
 
 /** The event of `aMeeting` with a closed board and a note under its discussed topic. */
-export async function aClosedMeeting() {
+export const aClosedMeeting = reused(async () => {
   const meeting = await aMeeting()
   const { eventId, olga } = meeting
   const topic = await run(olga.claim, eventId, { type: 'propose', title: '# Clocks', details: '' })
@@ -56,4 +57,4 @@ export async function aClosedMeeting() {
   await run(olga.claim, eventId, { type: 'add-line', topicId, kind: 'note', text: 'They <b>drift</b>' })
   await run(olga.claim, eventId, { type: 'set-phase', phase: 'closed' })
   return meeting
-}
+})

@@ -1,5 +1,6 @@
 import { inject } from 'vitest'
 import { singleton } from '#lib/singleton'
+import { templateWith } from '#tests/integration/support/earlier-schema'
 import {
   copyOfDatabase,
   createDatabase,
@@ -7,8 +8,8 @@ import {
   switchDatabase,
 } from '#tests/integration/support/other-database'
 
-/** How to make a template. `fill` runs while the site's code uses the new database. */
-type Recipe<T> = { key: string; start: 'without-tables' | 'migrated'; fill(url: string): Promise<T> }
+/** How to make a template. It starts with all tables, or with some migrations. `fill` runs while the site's code uses it. */
+type Recipe<T> = { key: string; start: 'migrated' | { migrations: string[] }; fill(url: string): Promise<T> }
 type Template<T> = { name: string; made: T }
 
 /** A worker remembers only its own templates, so no later run can get one that other code has filled. */
@@ -33,7 +34,8 @@ export async function switchToCopyOf<T>(recipe: Recipe<T>): Promise<T> {
 }
 
 async function makeTemplate<T>({ start, fill }: Recipe<T>): Promise<Template<T>> {
-  const { name, url } = await createDatabase(start === 'migrated' ? inject('database').template : 'template1')
+  const base = start === 'migrated' ? inject('database').template : await templateWith(start.migrations)
+  const { name, url } = await createDatabase(base)
 
   const leave = await enterDatabase(url)
   try {

@@ -6,6 +6,7 @@ import { db } from '#lib/db/client'
 import { saveFormDraft } from '#lib/http/form-drafts'
 import { newId } from '#lib/ids'
 import { accepted, aGuest, run } from '#tests/integration/support/board'
+import { reused } from '#tests/integration/support/reused'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { aMember, anEvent, aRequest, valued } from '#tests/support/community/factories'
 
@@ -16,7 +17,7 @@ export const claimOf = ({ sessionId }: Member) => ({ sessionId, guest: null })
  * Creates a person, Anastasia, with every kind of data that the site stores about a person. She has the event's only seat,
  * and Bo is on the waitlist.
  */
-export async function aLife() {
+export const aLife = reused(async () => {
   const [olga, bo, ana] = [await aMember('Olga', 'organizer'), await aMember('Bo'), await aMember('Anastasia')]
   const event = await anEvent({ capacity: 1 })
   const { link } = await aRequest(event, ana.email, { name: 'Anastasia', topic: 'Her topic' })
@@ -44,4 +45,4 @@ export async function aLife() {
   await db().moderatorInvitation.create({ data: { eventId: event.id, email: ana.email } })
   await db().auditEntry.create({ data: { id: newId(), actorId: ana.id, act: 'notes-saved', subject: 'notes' } })
   return { olga, bo, ana, event, topic }
-}
+})

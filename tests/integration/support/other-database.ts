@@ -1,4 +1,4 @@
-import { onTestFinished } from 'vitest'
+import { inject, onTestFinished } from 'vitest'
 import { disconnect } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { closeRateLimiters } from '#lib/http/rate-limits'
@@ -12,10 +12,15 @@ export function emptyDatabase(): Promise<string> {
   return copyOfDatabase('template1')
 }
 
+/** The same with today's tables. A restore of today's backup into it has no migration to apply. */
+export function migratedDatabase(): Promise<string> {
+  return copyOfDatabase(inject('database').template)
+}
+
 /** The same with the tables and rows of `template`. */
 export async function copyOfDatabase(template: string): Promise<string> {
   const { name, url } = await createDatabase(template)
-  onTestFinished(async () => void (await rowsOf(databaseUrl, `DROP DATABASE ${name} WITH (FORCE)`)))
+  onTestFinished(() => dropDatabase(name))
   return url
 }
 
@@ -24,6 +29,10 @@ export async function createDatabase(template: string): Promise<{ name: string; 
   const name = `${new URL(databaseUrl).pathname.slice(1)}_${newId().slice(0, 8)}`
   await rowsOf(databaseUrl, `CREATE DATABASE ${name} TEMPLATE ${template}`)
   return { name, url: Object.assign(new URL(databaseUrl), { pathname: `/${name}` }).href }
+}
+
+export async function dropDatabase(name: string): Promise<void> {
+  await rowsOf(databaseUrl, `DROP DATABASE ${name} WITH (FORCE)`)
 }
 
 /** Lets the site's code use another database until the test ends. */

@@ -5,17 +5,23 @@ import { eventBody } from '#domains/events/schema'
 import { createSeries, editSeries } from '#domains/events/series/commands'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
+import { reused } from '#tests/integration/support/reused'
 import { aMember, day, fromNow, valued } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
 
 type Typed = Parameters<typeof seriesInput>[0]
 
-/** A series with events on January 8, February 12 and March 12, 2099, and ways to edit it and them. */
-export async function threeEvents(typed: Typed = {}) {
+const aSeries = reused(async (typed: Typed) => {
   const olga = await aMember('Olga', 'organizer')
   const { id } = valued(await createSeries(olga, seriesInput(typed)))
   const events = await db().event.findMany({ where: { seriesId: id }, orderBy: { date: 'asc' } })
   const [first = '', second = ''] = events.map((event) => event.id)
+  return { olga, id, first, second }
+})
+
+/** A series with events on January 8, February 12 and March 12, 2099, and ways to edit it and them. */
+export async function threeEvents(typed: Typed = {}) {
+  const { olga, id, first, second } = await aSeries(typed)
   const requestFor = async (eventId: string, change: object) => {
     const event = await db().event.findUniqueOrThrow({ where: { id: eventId } })
     const input = eventBody.parse({ ...toEditableEvent(event), ...change })

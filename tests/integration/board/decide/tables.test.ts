@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { zipSync } from 'fflate'
-import { expect, inject, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import type { Claim } from '#domains/board/context/guest-cookie'
 import type { Board } from '#domains/board/model/state'
 import { getBoard } from '#domains/board/queries'
@@ -32,12 +32,13 @@ import {
   watch,
 } from '#tests/integration/support/board'
 import { exported } from '#tests/integration/support/community'
-import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { migratedDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { reused } from '#tests/integration/support/reused'
 import { valued } from '#tests/support/community/factories'
 import { resetDatabase } from '#tests/support/database/database'
 
 /** Two tables in the discussion: Ana is at the first, with Mo who has chosen none. Bo, Cy and Di are at the second. */
-async function aSplitRoom(seconds = 300) {
+const aSplitRoom = reused(async (seconds: number = 300) => {
   const boardId = await aBoard()
   await db().board.update({ where: { id: boardId }, data: { ladder: [seconds] } })
   const { claim: mo } = await aMember('Mo', 'organizer')
@@ -50,7 +51,7 @@ async function aSplitRoom(seconds = 300) {
   }
   accepted(await run(mo, boardId, { type: 'set-phase', phase: 'discussing' }))
   return { boardId, mo, tea, naps, ana: guests[0] as Claim, bo: guests[1] as Claim }
-}
+})
 
 const command = (claim: Claim, input: Parameters<typeof aCommand>[0]) => ({
   type: 'command' as const,
@@ -173,7 +174,7 @@ it('goes on at both tables after a backup is restored, and keeps the closing rou
   const restored = async () => {
     const before = (await readBoard(db(), boardId))?.board
     const { file } = await saveBackup(folder, env().databaseUrl)
-    const target = await copyOfDatabase(inject('database').template)
+    const target = await migratedDatabase()
     await restoreBackup(target, file)
     await switchDatabase(target)
     expect((await readBoard(db(), boardId))?.board).toEqual(before)

@@ -1,5 +1,5 @@
 import type { ServerResponse } from 'node:http'
-import { beforeEach, expect, inject, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { POST as unsubscribe } from '#app/api/unsubscribe/[token]/route'
 import { setCheckIn } from '#domains/events/attendance/store'
 import { resumeSeries, takeSeriesBreak } from '#domains/events/breaks/commands'
@@ -33,9 +33,9 @@ import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { aGuest, aTopic } from '#tests/integration/support/board'
 import { mailbox, tokenIn } from '#tests/integration/support/mails'
-import { copyOfDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { reusedWithItsTime, shareMovingClock } from '#tests/integration/support/moving-clock'
 import { aSubscriber } from '#tests/integration/support/three-events'
-import { installClock, setClock } from '#tests/season/clock'
+import { setClock } from '#tests/season/clock'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, codeOf, day, valued } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
@@ -51,12 +51,7 @@ const typed = {
   inviteDays: '14',
 }
 
-beforeEach(async () => {
-  const url = await copyOfDatabase(inject('database').template)
-  onTestFinished(await installClock(url))
-  await switchDatabase(url)
-  await setClock(Date.parse('2030-12-20T12:00:00Z'))
-})
+shareMovingClock('2030-12-20T12:00:00Z')
 
 async function runSchedule(): Promise<void> {
   for (const task of ['remind-guests', 'extend-series', 'close-boards-left-open'] as const) {
@@ -65,11 +60,14 @@ async function runSchedule(): Promise<void> {
   }
 }
 
-/** Lets time pass until noon UTC of a day. The scheduled jobs run every other day. */
-async function waitUntil(date: string): Promise<void> {
+/**
+ * Lets time pass until noon UTC of a day. The scheduled jobs run then, and every few days before. An invitation takes two runs,
+ * of which the first tells the organizers. Every six days is enough for that if it is due 14 days ahead.
+ */
+async function waitUntil(date: string, { everyDays = 6 } = {}): Promise<void> {
   const end = Date.parse(`${date}T12:00:00Z`)
   while (Date.now() < end) {
-    await setClock(Math.min(end, Date.now() + 2 * day))
+    await setClock(Math.min(end, Date.now() + everyDays * day))
     await runSchedule()
   }
 }
@@ -109,12 +107,19 @@ async function questionsTo({ email }: { email: string }) {
 const countInvitations = async ({ email }: { email: string }) =>
   (await mailbox(email)).filter(({ text }) => text.includes('/invitation/')).length
 
-/** A group that has never met. Its series fell quiet on March 20, with dates in April, May and June. */
-async function aQuietGroup() {
+/** A group on the day after its second date. It has never met. */
+const aGroupInFebruary = reusedWithItsTime(async () => {
   const group = await aGroup()
+  await waitUntil('2031-02-14')
+  return group
+})
+
+/** The same after its series fell quiet on March 20, with dates in April, May and June. */
+const aQuietGroup = reusedWithItsTime(async () => {
+  const group = await aGroupInFebruary()
   await waitUntil('2031-03-24')
   return { ...group, token: tokenIn((await questionsTo(group.olga))[0], 'still-meeting') }
-}
+})
 
 it('holds three meetings, is silent for a year, is handed over and starts again', async () => {
   const { olga, id, regular, subscriber } = await aGroup()
@@ -129,7 +134,9 @@ it('holds three meetings, is silent for a year, is handed over and starts again'
   const [whenQuiet, invitations] = [await dates(), await countInvitations(subscriber)]
   expect([whenQuiet.length, invitations]).toEqual([8, 6])
 
-  await waitUntil('2032-06-15')
+  // Its last date is in August.
+  await waitUntil('2031-08-16')
+  await waitUntil('2032-06-15', { everyDays: 30 })
   expect(await dates()).toEqual(whenQuiet)
   expect(whenQuiet.filter((date) => !date.endsWith('published'))).toEqual([])
   expect(await countInvitations(subscriber)).toBe(invitations)
@@ -173,7 +180,7 @@ it('holds three meetings, is silent for a year, is handed over and starts again'
   expect(await countInvitations(subscriber)).toBe(invitations + 1)
   expect((await mailbox(regular.email))[0]?.text).toContain('July 13')
   expect(await getIsOnBreak()).toBe(false)
-}, 300_000)
+})
 
 it('takes a weekly and a monthly series through a planned summer, after which only the weekly one meets', async () => {
   await setClock(Date.parse('2031-06-04T12:00:00Z'))
@@ -181,12 +188,15 @@ it('takes a weekly and a monthly series through a planned summer, after which on
   const call = { title: 'Call #01', repeat: 'weekly', weekday: 'TU', from: '2031-06-10', inviteDays: 'automatic' }
   const { id: weekly } = valued(await createSeries(olga, seriesInput(call)))
   const titleOn = async (date: string) => (await eventOn(date)).title
+  // The weekly invitations are due only days ahead, so the jobs run more often where emails are counted.
+  const often = { everyDays: 2 }
   for (const date of ['2031-06-10', '2031-06-12', '2031-06-17']) await holdMeeting(olga, date)
 
   for (const id of [weekly, monthly])
     valued(await takeSeriesBreak(olga, id, { from: '2031-07-01', backOn: '2031-09-01', emailInvited: true }))
   await holdMeeting(olga, '2031-06-24')
   const mailsBeforeSummer = (await mailbox(subscriber.email)).length
+  await waitUntil('2031-07-12', often)
   await waitUntil('2031-08-25')
   expect(await getIsOnBreak()).toBe(true)
   expect(await mailbox(subscriber.email)).toHaveLength(mailsBeforeSummer)
@@ -194,7 +204,7 @@ it('takes a weekly and a monthly series through a planned summer, after which on
   expect([await titleOn('2031-09-02'), await titleOn('2031-09-11')]).toEqual(['Call #04', 'Coffee Chat #02'])
 
   // No one presses Resume.
-  await waitUntil('2031-09-02')
+  await waitUntil('2031-09-02', often)
   expect(await getIsOnBreak()).toBe(false)
   expect(await mailbox(subscriber.email)).toHaveLength(mailsBeforeSummer + 2)
   expect((await mailbox(regular.email))[0]?.text).toContain('September')
@@ -202,16 +212,16 @@ it('takes a weekly and a monthly series through a planned summer, after which on
   // Olga last touched the monthly series in June, but its break ended less than 90 days ago.
   for (const date of ['2031-09-02', '2031-10-14', '2031-11-25']) await holdMeeting(olga, date)
   expect(await questionsTo(olga)).toEqual([])
-  await waitUntil('2031-12-04')
+  await waitUntil('2031-12-04', often)
   expect(await getQuietSeries(olga)).toMatchObject([{ id: monthly }])
 
   const announcementsOf = (seriesId: string) => db().announcement.count({ where: { event: { seriesId } } })
   const [calls, chats] = [await announcementsOf(weekly), await announcementsOf(monthly)]
-  await waitUntil('2032-01-01')
+  await waitUntil('2032-01-01', often)
   expect([await announcementsOf(weekly), await announcementsOf(monthly)]).toEqual([calls + 4, chats])
   expect(await questionsTo(olga)).toHaveLength(1)
   expect((await dates()).filter((date) => !date.endsWith('published'))).toEqual([])
-}, 300_000)
+})
 
 it('still asks about a series whose break is only planned', async () => {
   const { olga, id } = await aGroup()
@@ -256,8 +266,7 @@ it.each([
   ['one person ran the board for the room', discussFromOneLaptop, 0],
   ['one person waited on the board', (eventId: string) => takePartOnBoard(eventId, 'Cy'), 1],
 ])('asks only a group that doesn’t meet, if at one of its last two dates %s', async (_, meet, questions) => {
-  const { olga } = await aGroup()
-  await waitUntil('2031-02-14')
+  const { olga } = await aGroupInFebruary()
   await meet((await eventOn('2031-02-13')).id)
 
   await waitUntil('2031-04-01')
@@ -361,7 +370,7 @@ it('refuses the link of another series, and shows the question only to organizer
 })
 
 /** Two series with two seats. Ana and Bo are regulars of both, and Cy waits. Only the first has check-ins, always of Bo. */
-async function twoFullRooms() {
+const twoFullRooms = reusedWithItsTime(async () => {
   await createSite(db(), { name: 'Coffee Chat', stage: 'ready' })
   const olga = await aMember('Olga', 'organizer')
   const [ana, bo, cy] = [await aMember('Ana'), await aMember('Bo'), await aMember('Cy')]
@@ -378,7 +387,7 @@ async function twoFullRooms() {
   for (const { id, startsAt } of counted.events) await setCheckIn(db(), id, bo.id, startsAt)
 
   return { olga, ana, bo, cy, counted, uncounted, eventId: counted.events[1]?.id ?? '' }
-}
+})
 
 it('frees the seat of a regular who has left a full room, and keeps everyone where no one is checked in', async () => {
   const { ana, cy, counted, uncounted } = await twoFullRooms()
@@ -413,7 +422,7 @@ it('frees the seat of a regular who has left a full room, and keeps everyone whe
 
   await db().person.update({ where: { id: ana.id }, data: { removedAt: new Date() } })
   expect(codeOf(await rejoinSeriesByLink(token))).toBe('bad-link')
-}, 300_000)
+})
 
 type Rooms = Awaited<ReturnType<typeof twoFullRooms>>
 

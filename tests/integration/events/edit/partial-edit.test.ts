@@ -14,20 +14,27 @@ import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { filledSettings } from '#tests/integration/events/edit/filled-settings'
 import { deliver, mailbox, outbox } from '#tests/integration/support/mails'
+import { reused } from '#tests/integration/support/reused'
 import { threeEvents } from '#tests/integration/support/three-events'
 import { aMember, anEvent, valued } from '#tests/support/community/factories'
 
-let authorization: string
+/** Made with a test's first request, because a reused scene needs an empty database. */
+let authorization: Promise<string> | undefined
 
-beforeEach(async () => {
+beforeEach(() => {
+  authorization = undefined
+})
+
+async function authorizeOtto(): Promise<string> {
   const { id: personId } = await aMember('Otto', 'organizer')
   const { token, hash } = newAccessToken()
   await db().accessToken.create({ data: { id: newId(), personId, name: 'Planner', hash } })
-  authorization = `Bearer ${token}`
-})
+  return `Bearer ${token}`
+}
 
 async function ask(route: Handler, params: Record<string, string>, body?: object) {
-  const headers = { authorization, 'content-type': 'application/json' }
+  authorization ??= authorizeOtto()
+  const headers = { authorization: await authorization, 'content-type': 'application/json' }
   const sent = body && { method: 'POST', body: JSON.stringify(body) }
   const request = new Request('http://127.0.0.1:3000/api', { headers, ...sent })
   const context = { response: {} as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
@@ -41,11 +48,11 @@ const read = (id: string) => db().event.findUniqueOrThrow({ where: { id } })
 const fieldsOf = async (id: string) => editableColumnsOf(await read(id))
 
 /** An event of a series in which every field is filled in. */
-async function aFilledEvent() {
+const aFilledEvent = reused(async () => {
   const made = await threeEvents({ mode: 'hybrid', ...filledSettings })
   await made.editOne(made.first, { links: 'Agenda https://example.org/agenda' })
   return made.first
-}
+})
 
 const changes: [object, object?][] = [
   [{}],

@@ -25,6 +25,7 @@ import { db, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { deliver, mailbox } from '#tests/integration/support/mails'
+import { reused } from '#tests/integration/support/reused'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import {
@@ -48,7 +49,7 @@ const statesAt = async (event: Event) =>
 const asNamed = Object.fromEntries(rsvpStates.map((state) => [state, state]))
 
 /** An event with one guest in each state, who is named after it. */
-async function everyState() {
+const everyState = reused(async () => {
   const olga = await aMember('Olga', 'organizer')
   const event = await anEvent({ approves: true, capacity: 2, ...inHours(20) })
   const guests = {} as Record<RsvpState, Member>
@@ -69,7 +70,7 @@ async function everyState() {
   valued(await blockPerson(olga, blocked.id))
   valued(await cancelRsvpAsMember(cancelled, event.id))
   return { olga, event, guests }
-}
+})
 
 async function aHost(olga: Member, event: Event, name = 'Hal'): Promise<Member> {
   const host = await aMember(name)

@@ -21,7 +21,7 @@ import { env } from '#lib/env'
 import { newId } from '#lib/ids'
 import { aRestoredBackup } from '#tests/integration/db/released-site'
 import { mailbox } from '#tests/integration/support/mails'
-import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { migratedDatabase, switchDatabase } from '#tests/integration/support/other-database'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, day, fromNow, valued } from '#tests/support/community/factories'
 
@@ -46,7 +46,7 @@ beforeEach(async () => {
 async function restore() {
   vi.stubEnv('SITE_URL', 'https://meet.example.org')
   const { file } = await saveBackup(folder, env().directUrl)
-  const url = await emptyDatabase()
+  const url = await migratedDatabase()
   await restoreBackup(url, file)
   await switchDatabase(url)
 

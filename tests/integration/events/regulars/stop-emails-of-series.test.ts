@@ -31,6 +31,7 @@ import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { changeAddress } from '#tests/integration/support/change-address'
 import { announce, decline, mailsTo, newsFor, sendMessage, timesIn } from '#tests/integration/support/invited-people'
+import { reused } from '#tests/integration/support/reused'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, codeOf, day, fromNow, valued } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
@@ -55,14 +56,14 @@ async function aSubscriber(email: string) {
   return { ...data, token: makeUnsubscribeToken(data.id) }
 }
 
-async function twoSeries() {
+const twoSeries = reused(async () => {
   const olga = await aMember('Olga', 'organizer')
   const call = await aSeries(olga, { title: 'Call #1' })
   const papers = await aSeries(olga, { title: 'Papers #1', repeat: 'third' })
   const stop = { seriesId: call.id, action: 'stop' } as const
   const undo = { seriesId: call.id, action: 'undo' } as const
   return { olga, call, papers, stop, undo, ana: await aSubscribedMember('Ana') }
-}
+})
 
 it('offers a choice among two public series, and keeps a stopped one listed', async () => {
   const { olga, ana, call, papers, stop, undo } = await twoSeries()

@@ -18,6 +18,7 @@ import type { Event } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { deliver, mailbox, outbox, queued, tokenIn } from '#tests/integration/support/mails'
 import { publishAndSendNow } from '#tests/integration/support/notes'
+import { reused } from '#tests/integration/support/reused'
 import { aSubscriber } from '#tests/integration/support/three-events'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, day, fromNow, hour, valued } from '#tests/support/community/factories'
@@ -32,7 +33,7 @@ const move = ({ id }: Event, ms: number) =>
   db().event.update({ where: { id }, data: { startsAt: fromNow(ms), endsAt: fromNow(ms + hour) } })
 
 /** Ana and Bo have the two seats. Ana has turned her reminders off. */
-async function scene() {
+const scene = reused(async () => {
   const event = await anEvent({ capacity: 2 })
   const ana = await aMember('Ana')
   const bo = await aMember('Bo')
@@ -41,7 +42,7 @@ async function scene() {
   await db().outgoingMail.deleteMany()
   await turnOff(ana)
   return { event, ana, bo, olga: await aMember('Olga', 'organizer') }
-}
+})
 
 async function remindAt(event: Event, times = [6 * day, 20 * hour, hour / 2]) {
   for (const ms of times) {

@@ -8,9 +8,9 @@ import { eventBody, type RsvpAction } from '#domains/events/schema'
 import { createSeries, editSeries } from '#domains/events/series/commands'
 import { getGuestListCsv } from '#domains/export/queries'
 import { type Member, visitor } from '#lib/auth/actor'
-import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
-import { emptyDatabase, switchDatabase } from '#tests/integration/support/other-database'
+import { aRestoredBackup } from '#tests/integration/db/released-site'
+import { switchDatabase } from '#tests/integration/support/other-database'
 import { actByRsvpLink } from '#tests/integration/support/rsvp-link'
 import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
@@ -80,9 +80,7 @@ it('adds the answers of a second RSVP to those of the first', async () => {
 })
 
 it('opens the answers and guests of release 0.2.0', async () => {
-  const url = await emptyDatabase()
-  await restoreBackup(url, 'tests/fixtures/releases/0.2.0.backup.gz')
-  await switchDatabase(url)
+  await switchDatabase(await aRestoredBackup('0.2.0'))
   const organizer = await aMember('Newcomer', 'organizer')
   const { id } = await db().event.findFirstOrThrow({ where: { approves: true } })
   const { guests } = valued(await getGuestList(organizer, id))

@@ -32,6 +32,7 @@ import { newId } from '#lib/ids'
 import { localDateOf } from '#lib/time/dates'
 import { invitations } from '#tests/integration/support/invitations'
 import { deliver, jobs, mailbox } from '#tests/integration/support/mails'
+import { threeEvents } from '#tests/integration/support/three-events'
 import { aMember, codeOf, linkOf, valued } from '#tests/support/community/factories'
 import { seriesInput } from '#tests/support/community/series'
 
@@ -47,8 +48,7 @@ const changes = () =>
 
 /** Creates a series on second Thursdays in 2099, with three events. */
 async function aSeries(change: Parameters<typeof seriesInput>[0] = {}) {
-  const olga = await aMember('Olga', 'organizer')
-  const { id } = valued(await createSeries(olga, seriesInput(change)))
+  const { olga, id } = await threeEvents(change)
   const edit = async (typed: Parameters<typeof seriesInput>[0]) => {
     const { revision } = await db().series.findUniqueOrThrow({ where: { id } })
     return editSeries(olga, id, revision, seriesInput({ ...change, ...typed }))
