@@ -1,10 +1,10 @@
 import { mkdirSync, readdirSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
-import { defineConfig, devices } from '@playwright/test'
+import { defineConfig, devices, type PlaywrightTestConfig } from '@playwright/test'
 import { chromiumArgs, findChromium } from '#tests/support/browser/chromium'
 import { freePort } from '#tests/support/network/ports'
 import { requirePreparedClone } from '#tests/support/runner/prepared-clone'
-import { quickBrowserFiles } from '#tests/support/runner/tiers'
+import { quickBrowserFile } from '#tests/support/runner/tiers'
 import { workersHere } from '#tests/support/runner/workers'
 import { oidcClient } from '#tests/support/sign-in/oidc-client'
 import { siteLog } from '#tests/support/sites/log'
@@ -24,16 +24,38 @@ const scripts = '--js-flags=--no-opt --no-maglev --single-threaded-gc'
 
 /** These change shared state, such as the site's settings, so they run after the others, one by one. */
 const runsAlone = (file: string) => /^(?:mentions|short-timeboxes)\./.test(basename(file))
-/** This reads the log of the whole run, in both tiers and in each shard. */
+/** This reads the log of the shared site, in each shard. */
 const last = 'log.spec.ts'
 
 const tier = process.env.QUORUM_E2E_TIER
-const tierOf = (file: string) => (quickBrowserFiles.includes(`tests/e2e/${file}`) ? 'quick' : 'slow')
+const tierOf = (file: string) => (`tests/e2e/${file}` === quickBrowserFile ? 'quick' : 'slow')
 const files = readdirSync('tests/e2e', { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.spec.ts'))
-  .filter((file) => file !== last && (!tier || tierOf(file) === tier))
+  .filter((file) => !tier || tierOf(file) === tier)
 
 mkdirSync(dirname(siteLog), { recursive: true })
+
+/** The production build, with a data folder of its own. */
+const sharedSite: NonNullable<PlaywrightTestConfig['webServer']> = {
+  // log.spec.ts reads this log at the end.
+  command: `"${process.execPath}" tests/e2e/support/start-site.ts > "${siteLog}" 2>&1`,
+  url: `${baseURL}/api/health`,
+  timeout: 240_000,
+  env: {
+    PORT: port,
+    HOST: '127.0.0.1',
+    BACKUPS: 'off',
+    QUORUM_DATA: `.data/e2e/${port}`,
+    // Runs only during sign-in-provider.spec.ts.
+    OIDC_ISSUER: `http://127.0.0.1:${process.env.QUORUM_E2E_OIDC_PORT}`,
+    OIDC_CLIENT_ID: oidcClient.clientId,
+    OIDC_CLIENT_SECRET: oidcClient.clientSecret,
+    OIDC_NAME: 'Example ID',
+  },
+  gracefulShutdown: { signal: 'SIGTERM', timeout: 10_000 },
+  stdout: 'ignore',
+  stderr: 'pipe',
+}
 
 export default defineConfig({
   testDir: 'tests/e2e',
@@ -62,32 +84,12 @@ export default defineConfig({
     { name: 'start', testMatch: [], teardown: 'last' },
     {
       name: 'together',
-      testMatch: files.filter((file) => !runsAlone(file)),
+      testMatch: files.filter((file) => !runsAlone(file) && file !== last),
       dependencies: ['start'],
       teardown: 'alone',
     },
     { name: 'alone', testMatch: files.filter(runsAlone), workers: 1 },
-    { name: 'last', testMatch: [last], workers: 1 },
+    { name: 'last', testMatch: files.filter((file) => file === last), workers: 1 },
   ],
-  // The production build, with a data folder of its own.
-  webServer: {
-    // log.spec.ts reads this log at the end.
-    command: `"${process.execPath}" tests/e2e/support/start-site.ts > "${siteLog}" 2>&1`,
-    url: `${baseURL}/api/health`,
-    timeout: 240_000,
-    env: {
-      PORT: port,
-      HOST: '127.0.0.1',
-      BACKUPS: 'off',
-      QUORUM_DATA: `.data/e2e/${port}`,
-      // Runs only during sign-in-provider.spec.ts.
-      OIDC_ISSUER: `http://127.0.0.1:${process.env.QUORUM_E2E_OIDC_PORT}`,
-      OIDC_CLIENT_ID: oidcClient.clientId,
-      OIDC_CLIENT_SECRET: oidcClient.clientSecret,
-      OIDC_NAME: 'Example ID',
-    },
-    gracefulShutdown: { signal: 'SIGTERM', timeout: 10_000 },
-    stdout: 'ignore',
-    stderr: 'pipe',
-  },
+  webServer: tier === 'quick' ? [] : sharedSite,
 })

@@ -1,7 +1,7 @@
 import { defineConfig, type Plugin } from 'vitest/config'
 import { GivenOrderSequencer } from './tests/support/runner/file-order.ts'
 import { requirePreparedClone } from './tests/support/runner/prepared-clone.ts'
-import { quickIntegrationFiles, slowUnitFiles } from './tests/support/runner/tiers.ts'
+import { domFiles, quickIntegrationFiles, slowUnitFiles } from './tests/support/runner/tiers.ts'
 import { workersHere } from './tests/support/runner/workers.ts'
 
 requirePreparedClone()
@@ -10,7 +10,6 @@ requirePreparedClone()
 const shared = {
   isolate: false,
   maxWorkers: workersHere().vitest,
-  sequence: { groupOrder: 1 },
   // A busy machine can stall for longer than the default of one second.
   expect: { poll: { timeout: 20_000 } },
 }
@@ -27,10 +26,10 @@ const asBuilt: Plugin = {
 }
 
 /**
- * One worker for all files, with time to start whole sites, even on a busy machine. Vitest runs projects with another number
- * of workers as a group of their own. This one comes first, while the browser tests keep the cores busy.
+ * One worker for all files, with time to start whole sites, even on a busy machine. They run after other projects, because
+ * Vitest refuses a group whose projects differ in their number of workers.
  */
-const sites = { ...shared, maxWorkers: 1, sequence: { groupOrder: 0 }, testTimeout: 900_000, hookTimeout: 600_000 }
+const sites = { ...shared, maxWorkers: 1, sequence: { groupOrder: 1 }, testTimeout: 900_000, hookTimeout: 600_000 }
 
 /** Gives each worker a database of its own. */
 const withDatabase = {
@@ -67,11 +66,13 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['tests/unit/**/*.test.{ts,tsx}', 'tests/architecture.test.ts'],
-          exclude: [slowUnitFiles],
+          exclude: [slowUnitFiles, domFiles],
           ...unit,
         },
       },
       { plugins: [asBuilt], test: { name: 'slow-unit', include: [slowUnitFiles], ...unit } },
+      // A project of their own, because a worker loads all modules again when the environment changes.
+      { plugins: [asBuilt], test: { name: 'dom', include: [domFiles], environment: 'happy-dom', ...unit } },
       {
         plugins: [asBuilt],
         test: {

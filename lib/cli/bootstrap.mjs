@@ -21,7 +21,7 @@ import { adviseWslOnFailure, requireAsciiPath } from './bootstrap/windows.mjs'
  * The duration of each test command on two cores, including the installation.
  * @type {Record<string, number>}
  */
-const TEST_MINUTES = { test: 5, 'test-slow': 56 }
+const TEST_MINUTES = { test: 4, 'test-slow': 33 }
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 process.env.QUORUM_STARTED_AT = String(Date.now())

@@ -71,11 +71,11 @@ export function otherImportStyles(source: Source): string[] {
   )
 }
 
-/** Browser tests must use our `test`, which waits for hydration, or the evenings' extension of it. Others must say why they skip. */
+/** Browser tests must use our `test`, which waits for hydration, or the evenings' or boards' extension of it. Others must say why they skip. */
 export function testsWithoutHelpers({ path, text }: Source): string[] {
   if (!/^tests\/.+\/.*\.(?:spec|test)\.tsx?$/.test(path)) return []
-  if (path.endsWith('.spec.ts') && !/\btest\b.* from '#tests\/e2e\/(?:support\/browser|evening\/setup)'/.test(text))
-    return [`${path}: import test from #tests/e2e/support/browser`]
+  const ourTest = /\btest\b.* from '(?:#tests\/e2e\/(?:support\/browser|evening\/setup)|\.\/boards\.ts)'/
+  if (path.endsWith('.spec.ts') && !ourTest.test(text)) return [`${path}: import test from #tests/e2e/support/browser`]
   return /\.(?:skipIf|runIf|skip)\(/.test(text) ? [`${path}: skip with needs()`] : []
 }
 

@@ -36,7 +36,7 @@ export function checkNode(version = process.versions.node): Finding {
   if (version.localeCompare(firstSafeNode, 'en', { numeric: true }) >= 0) return fine(`It is version ${version}.`)
 
   return problem(
-    `Version ${version} has known security faults. Get ${firstSafeNode} or newer, and restart the site. See “Node and PostgreSQL” in docs/operating.md.`,
+    `Version ${version}, in ${process.execPath}, has known security faults. Get ${firstSafeNode} or newer, and restart the site. See “Node and PostgreSQL” in docs/operating.md.`,
   )
 }
 

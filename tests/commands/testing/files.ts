@@ -24,16 +24,16 @@ export function inOrderEnv(files: string[]): Record<string, string> {
 }
 
 /**
- * The path of a test file, whose `.slow` may be left out. Anything else, such as a folder or a part of a name, stays as
+ * The path of a test file, whose `.slow` or `.dom` may be left out. Anything else, such as a folder or a part of a name, stays as
  * it is.
  * @throws Refusal for a missing file, which the runners would pass over if another file exists
  */
 export function findTestFile(name: string): string {
   if (!/^(?:\.\/)?tests\/.*\.tsx?$/.test(name) || existsSync(name)) return name
 
-  const slow = name.replace(/\.test\.tsx?$/, '.slow$&')
-  if (!existsSync(slow)) throw new Refusal(`There is no test file ${name}.`)
-  return slow
+  const found = ['.slow$&', '.dom$&'].map((suffix) => name.replace(/\.test\.tsx?$/, suffix)).find(existsSync)
+  if (!found) throw new Refusal(`There is no test file ${name}.`)
+  return found
 }
 
 /** Runs only these test files, of any kind. For those that need a site, it builds and starts one. */

@@ -17,9 +17,12 @@ export type Count = {
   warning?: string
 }
 
-/** The projects of vitest.config.ts in each tier. */
-export const quickProjects = ['unit', 'quick-integration']
-export const slowProjects = ['site', 'own-sites', 'integration', 'slow-unit', 'samples']
+/** The projects of vitest.config.ts that one Vitest runs together. `npm test` has the first group, and `test:slow` the others. */
+export const projectGroups = {
+  quick: ['unit', 'quick-integration'],
+  slow: ['integration', 'slow-unit', 'dom', 'samples'],
+  sites: ['site', 'own-sites'],
+}
 
 /** What limits a suite, and the variables that it gets in addition. `shard` is a part such as 1/4. */
 export type SuiteOptions = { files?: string[]; shard?: string | undefined; env?: Record<string, string> | undefined }

@@ -8,6 +8,7 @@ import { awaitConfirmCode, awaitSeatMail, expectSeatSaved, joinBoardAs } from '#
 import { OwnSite } from '#tests/support/sites/own-site'
 
 // The tour of docs/first-event.md. It closes the board of the sample's next event, so it has a site of its own.
+// Like a reader's site, that one starts with an empty data folder.
 
 const email = 'vera@example.org'
 const [clocks, queues] = ['Who owns the clock?', 'Queues between friends']
@@ -26,7 +27,7 @@ let listener: Page
 
 test.beforeEach(async ({ browser }) => {
   tour = new Tour('docs/first-event.md')
-  site = await OwnSite.startWithSample('tour')
+  site = await OwnSite.start('tour')
 
   const aWindow = async (reducedMotion: 'reduce' | 'no-preference') =>
     (await browser.newContext({ baseURL: site.url, reducedMotion })).newPage()

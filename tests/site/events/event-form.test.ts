@@ -1,3 +1,4 @@
+import type { HTMLInputElement } from 'happy-dom'
 import { readFileSync } from 'node:fs'
 import sharp from 'sharp'
 import { expect, it } from 'vitest'
@@ -71,6 +72,8 @@ it('keeps a cover through a refusal, and shows a draft’s pictures only to orga
   page.fill('Date', '2098-03-13')
   page.select('Format', 'In person')
   page.fill('Place', '')
+  // The form suggests the latest event's settings, which are any other test's.
+  page.find<HTMLInputElement>('[name=approves][type=checkbox]').checked = false
   page.upload('Cover optional', await aPhoto('#a04020'))
   page.fill('What the cover shows', 'People around a table')
   await page.press('Save draft')

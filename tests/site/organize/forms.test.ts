@@ -72,6 +72,8 @@ it('tries a waiting email at once', async () => {
 })
 
 it('says where a test email went, and what to check', async () => {
+  // Other files may have used up the three test emails of this hour.
+  await rowsOf(await siteDatabase(), `DELETE FROM "OutgoingMail" WHERE "kind" = 'test'`)
   const page = await aPlainPage('organizer')
   await page.goto('/organize/mail')
   await page.press('Send a test email')

@@ -20,19 +20,22 @@ export default class FileRunReporter implements Reporter {
     this.#begun.push(file)
   }
 
-  onTestRunEnd(): void {
-    writeFileSync(process.env.QUORUM_TEST_FILES_REPORT ?? '', JSON.stringify(this.#begun.map(fileRunOf)))
+  onTestRunEnd(ended: readonly TestModule[]): void {
+    const runs = this.#begun.map(
+      (file): FileRun => ({
+        file: relative('.', file.moduleId),
+        // A queued file is only a placeholder, which gets no times.
+        ms: timeOf(ended.find(({ id }) => id === file.id) ?? file),
+        worker: `${file.project.name} ${file.diagnostic().concurrencyId}`,
+      }),
+    )
+    writeFileSync(process.env.QUORUM_TEST_FILES_REPORT ?? '', JSON.stringify(runs))
   }
 }
 
-function fileRunOf(file: TestModule): FileRun {
-  const { setupDuration, collectDuration, duration, concurrencyId } = file.diagnostic()
-
-  return {
-    file: relative('.', file.moduleId),
-    ms: setupDuration + collectDuration + duration,
-    worker: `${file.project.name} ${concurrencyId}`,
-  }
+function timeOf(file: TestModule): number {
+  const { setupDuration, collectDuration, duration } = file.diagnostic()
+  return setupDuration + collectDuration + duration
 }
 
 /** A new clone has no timings, so Vitest starts with the largest files. The season's is small, but takes longest. */

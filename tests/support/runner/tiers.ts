@@ -1,8 +1,9 @@
 /** `npm test` runs the quick tier, and `npm run test:slow` the slow one. */
 export type Tier = 'quick' | 'slow'
 
-/** The unit files of the slow tier. */
+/** The unit files of the slow tier: those that take long, and those that render into happy-dom. */
 export const slowUnitFiles = 'tests/unit/**/*.slow.test.{ts,tsx}'
+export const domFiles = 'tests/unit/**/*.dom.test.{ts,tsx}'
 
 /** The integration files of the quick tier. */
 export const quickIntegrationFiles = [
@@ -18,5 +19,5 @@ export const quickIntegrationFiles = [
   'tests/integration/db/raw-statements.test.ts',
 ]
 
-/** The browser files of the quick tier: a guest's RSVP, and an hour on the board. */
-export const quickBrowserFiles = ['tests/e2e/events/rsvp.spec.ts', 'tests/e2e/evening/tour.spec.ts']
+/** The browser file of the quick tier: a guest's RSVP, and an hour on the board. It has a site of its own. */
+export const quickBrowserFile = 'tests/e2e/evening/tour.spec.ts'

@@ -36,5 +36,7 @@ it('sends the form that a button names, and not the one around it', () => {
 })
 
 it('refuses a form that a browser wouldn’t send', () => {
-  expect(() => pressSave('<form><input name="name" required><button>Save</button></form>')).toThrow('refuses this field')
+  expect(() => pressSave('<form><input name="name" required><button>Save</button></form>')).toThrow(
+    'refuses this field',
+  )
 })

@@ -3,32 +3,40 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { findTestFile } from '#tests/commands/testing/files'
-import { quickProjects, slowProjects } from '#tests/commands/testing/suites'
+import { projectGroups } from '#tests/commands/testing/suites'
+import { checkShard } from '#tests/commands/testing/tier'
 import { reportFileTimes } from '#tests/commands/testing/times'
-import { quickBrowserFiles, quickIntegrationFiles } from '#tests/support/runner/tiers'
+import { quickBrowserFile, quickIntegrationFiles } from '#tests/support/runner/tiers'
 import config from '../../../vitest.config.ts'
 
 it('has every project in exactly one tier, unless another command runs it', () => {
   const projects = config.test?.projects as { test: { name: string } }[]
   const inOtherCommands = ['browsers', 'server']
 
-  expect([...quickProjects, ...slowProjects, ...inOtherCommands].sort()).toEqual(
+  expect([...Object.values(projectGroups).flat(), ...inOtherCommands].sort()).toEqual(
     projects.map(({ test }) => test.name).sort(),
   )
 })
 
 it('names only files that exist as those of the quick tier', () => {
-  expect([...quickIntegrationFiles, ...quickBrowserFiles].filter((file) => !existsSync(file))).toEqual([])
+  expect([...quickIntegrationFiles, quickBrowserFile].filter((file) => !existsSync(file))).toEqual([])
 })
 
 it.each([
   ['tests/unit/lru.test.ts', 'tests/unit/lru.test.ts'],
   ['tests/unit/tooling/projects.test.ts', 'tests/unit/tooling/projects.slow.test.ts'],
+  ['tests/unit/notes/adding-board-items.test.ts', 'tests/unit/notes/adding-board-items.dom.test.ts'],
   ['votes.test.ts', 'votes.test.ts'],
 ])('runs %s as %s', (name, file) => expect(findTestFile(name)).toBe(file))
 
 it('refuses to run a test file that is in neither tier', () => {
   expect(() => findTestFile('tests/unit/missing.test.ts')).toThrow('no test file tests/unit/missing.test.ts')
+})
+
+it('takes a shard from the first to the last, but none with files', () => {
+  for (const shard of ['1/4', '4/4', '9/10']) expect(() => checkShard(shard, [])).not.toThrow()
+  for (const shard of ['5/4', '0/4', '1', 'x', '']) expect(() => checkShard(shard, [])).toThrow('such as 1/4')
+  expect(() => checkShard('1/4', ['a.test.ts'])).toThrow('not both')
 })
 
 it('keeps the time of each file, and prints the slowest twenty', () => {

@@ -30,7 +30,7 @@ export function viewerOf(who: Who): Viewer {
 
 /**
  * Shows the whole board to the guest Ana, the member Bo, the moderator Mo or a visitor, until the test ends. Its online event
- * has just begun. The test's file needs the environment happy-dom, and acts with the functions of `page.ts`.
+ * has just begun. The test's file ends in `.dom.test.ts`, and acts with the functions of `page.ts`.
  */
 export async function openBoard(who: Who, board: BoardState, options: Options = {}) {
   const event = { ...usualEvent, mode: 'online' as const, ...options.event }

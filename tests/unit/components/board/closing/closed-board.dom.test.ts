@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { expect, it } from 'vitest'
 import { discussingTea } from '#tests/unit/board/boards'
 import { openBoard, takeawayLabel } from '#tests/unit/components/board/support/open-board'

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { expect, it, vi } from 'vitest'
 import type { Settings } from '#domains/board/model/state'
 import { viewBoard } from '#domains/board/view/view'

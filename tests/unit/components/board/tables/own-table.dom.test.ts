@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { expect, it } from 'vitest'
 import { wallBoards } from '#tests/support/board/wall-boards'
 import { act, by, eventTomorrow } from '#tests/unit/board/boards'

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { expect, it } from 'vitest'
 import { discussingTea, eventTomorrow, withTopics } from '#tests/unit/board/boards'
 import { refusalWords } from '#tests/unit/components/board/support/live-site'

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
 import { MissingBoardItems } from '#components/notes/missing-board-items.tsx'

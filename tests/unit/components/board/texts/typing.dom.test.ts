@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { expect, it } from 'vitest'
 import { viewBoard } from '#domains/board/view/view'
 import { discussingTea, withTopics } from '#tests/unit/board/boards'

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { expect, it, vi } from 'vitest'
 import { discussingTea } from '#tests/unit/board/boards'
 import { openBoard } from '#tests/unit/components/board/support/open-board'

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { expect, it } from 'vitest'
 import { aBoard, act, by, discussingTea, withTopics } from '#tests/unit/board/boards'
 import { openBoard, topicLabel } from '#tests/unit/components/board/support/open-board'

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
 import { PracticeBoard } from '#components/board/practice-board.tsx'
