@@ -179,7 +179,10 @@ function openTo(role: Role, addresses: Iterable<string>): string[] {
   return [...addresses].filter((address) => !isClosed(rows[address]))
 }
 
-/** Who reads a scene in which only the moderator has a part. The other roles are like the visitor or the attendee there. */
+/**
+ * Who reads a scene in which only the moderator has a part. The guest is a visitor there, since their cookie is for another
+ * board. The attendee has no seat there, and so stands for the member.
+ */
 const outsiders: Role[] = ['visitor', 'attendee', 'moderator']
 
 /** What these addresses answer to one of the outsiders. None may fail. */
@@ -510,7 +513,7 @@ describe('notes that are shared by link', () => {
 
   afterAll(() => site.client.query('DELETE FROM "Event" WHERE id = $1', [shared.id]))
 
-  // The moderator runs the next event here, not this one.
+  // The moderator runs the next event here, not this one, and so stands for the moderator of another event.
   test.each(outsiders)('are in no page, feed or API answer for: %s', async (role) => {
     expect(telling(await answersToOutsider(role, addresses), secret)).toEqual([])
   })
@@ -631,7 +634,8 @@ describe('a draft, with its board and its published notes', () => {
 
   afterAll(() => site.client.query('DELETE FROM "Event" WHERE title LIKE $1', [`${searchWord} %`]))
 
-  test.each(outsiders)('is in no page, feed or API answer for: %s', async (role) => {
+  // The moderator runs the drafts, and so can't stand for the moderator of another event.
+  test.each<Role>([...outsiders, 'elsewhere'])('is in no page, feed or API answer for: %s', async (role) => {
     // A person's own data names the events that they were asked to moderate.
     const ownData = drafts.flatMap(({ words }) =>
       ['slug', 'title'].map((field) => `${words.get(field)} at /api/own-data`),

@@ -57,7 +57,8 @@ export function checkShard(shard: string, files: string[]): void {
   if (files.length > 0) throw new Refusal('Name either files or --shard, not both.')
 
   const [, part, parts] = /^([1-9]\d*)\/(\d+)$/.exec(shard) ?? []
-  if (!(Number(part) <= Number(parts))) throw new Refusal(`--shard takes a part such as 1/4 or 4/4, not ${JSON.stringify(shard)}.`)
+  if (!(Number(part) <= Number(parts)))
+    throw new Refusal(`--shard takes a part such as 1/4 or 4/4, not ${JSON.stringify(shard)}.`)
 }
 
 function suitesOf(tier: Tier, tally: Tally, { env, shard }: SuiteOptions): Suites {

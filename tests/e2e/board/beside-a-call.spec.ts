@@ -1,8 +1,9 @@
 import { expect, type Page } from '@playwright/test'
 import { chooseInMenu, openMenu } from '#tests/e2e/support/board-page'
-import { underwayNow } from '#tests/support/board/api-board'
+import { button } from '#tests/e2e/support/screen'
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
-import { button, open, openAs, test } from './boards.ts'
+import { inMinutes } from '#tests/support/community/meeting'
+import { open, openAs, test } from './boards.ts'
 
 // The board beside a video call. tests/browsers/hidden-tabs.test.ts has tabs that are really hidden.
 
@@ -17,7 +18,7 @@ async function popOut(page: Page): Promise<Page> {
 }
 
 test('two people run a topic from their pop-outs, and losing one loses nothing', async ({ page, aBoard, aDevice }) => {
-  const board = await aBoard('Coffee on a call', underwayNow())
+  const board = await aBoard('Coffee on a call', inMinutes(0))
   const ana = await aDevice()
   const { send } = await board.join(ana.request, 'Ana')
   const topicId = await send({ type: 'propose', title })

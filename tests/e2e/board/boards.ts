@@ -1,15 +1,13 @@
 import { type APIRequestContext, type BrowserContextOptions, expect, type Locator, type Page } from '@playwright/test'
 import { test as base } from '#tests/e2e/support/browser'
-import { type ApiBoard, anApiBoard, underwayNow } from '#tests/support/board/api-board'
+import { type ApiBoard, anApiBoard } from '#tests/support/board/api-board'
 import { roomTopics } from '#tests/support/board/full-room'
+import { inMinutes } from '#tests/support/community/meeting'
 import { postponeMeeting } from '#tests/support/database/dump'
 import { signInAs, signInByApi } from '#tests/support/sites/site'
 
 export const laptop = { width: 1440, height: 900 }
-export const phone = { width: 390, height: 664 }
 
-export const button = (within: Page | Locator, name: string | RegExp) =>
-  within.getByRole('button', { name, exact: true })
 export const topicField = (within: Page | Locator) => within.getByLabel('What should we talk about?')
 
 /** Opens a board or a wall, and waits for its stream. */
@@ -66,7 +64,7 @@ export const test = base.extend<Fixtures>({
   },
 
   board: async ({ aBoard }, use) => {
-    const board = await aBoard('A calm board', { joinUrl: 'https://meet.example.org/call', ...underwayNow() })
+    const board = await aBoard('A calm board', { joinUrl: 'https://meet.example.org/call', ...inMinutes(0) })
     await use(await withSixTopics(board))
   },
 

@@ -3,11 +3,13 @@ import { expectInSight, keepScreen } from '#tests/e2e/evening/in-sight'
 import { untilSaved } from '#tests/e2e/evening/people'
 import { openMore } from '#tests/e2e/support/board-page'
 import { expectDraft, openNotesEditor, publishFromReview } from '#tests/e2e/support/notes-draft'
-import { type ApiBoard, type ApiGuest, underwayNow } from '#tests/support/board/api-board'
+import { button, phone } from '#tests/e2e/support/screen'
+import type { ApiBoard, ApiGuest } from '#tests/support/board/api-board'
 import { roomNames, roomTopics } from '#tests/support/board/full-room'
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { inMinutes } from '#tests/support/community/meeting'
 import { freshAddress, signInAs, signInByMail } from '#tests/support/sites/site'
-import { button, open, openAs, phone, test } from './boards.ts'
+import { open, openAs, test } from './boards.ts'
 
 const takeaways = [
   'Run the failover on a Tuesday morning, with everyone watching.',
@@ -37,7 +39,7 @@ async function expectAccessibleInBothThemes(page: Page): Promise<void> {
 }
 
 test('a full room ends its hour with a closing round', async ({ page, aBoard, aClient }) => {
-  const board = await aBoard('Coffee in a full room', underwayNow())
+  const board = await aBoard('Coffee in a full room', inMinutes(0))
   const others: ApiGuest[] = []
   for (const name of roomNames.slice(1, 16)) others.push(await board.join(await aClient(), name))
   await board.join(page.request, 'Gus')
@@ -97,7 +99,7 @@ test('publishing the notes ends the closing round for onlookers, and later takea
   aBoard,
   aDevice,
 }) => {
-  const board = await aBoard('Coffee with notes', underwayNow())
+  const board = await aBoard('Coffee with notes', inMinutes(0))
   const onlooker = await aDevice({ viewport: phone })
   const gus = await board.join(onlooker.request, 'Gus')
   await discussAndClose(board, [await board.moderate({ type: 'propose', title: 'Backups' })])
@@ -151,7 +153,7 @@ test('publishing the notes ends the closing round for onlookers, and later takea
 })
 
 test('a member brings their topic that wasn’t reached to the next board', async ({ page, aBoard }) => {
-  const earlier = await aBoard('The hour before', underwayNow())
+  const earlier = await aBoard('The hour before', inMinutes(0))
   await signInByMail(page.request, freshAddress('vera'), 'Vera')
   await earlier.send(page.request, { type: 'propose', title: 'For another hour' })
   await discussAndClose(earlier, [await earlier.moderate({ type: 'propose', title: 'Queues' })])

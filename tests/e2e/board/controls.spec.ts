@@ -1,7 +1,8 @@
 import { expect, type Page } from '@playwright/test'
 import { bottomBar } from '#tests/e2e/support/board-page'
+import { button, phone } from '#tests/e2e/support/screen'
 import { roomTopics } from '#tests/support/board/full-room'
-import { button, laptop, openAs, phone, test } from './boards.ts'
+import { laptop, openAs, test } from './boards.ts'
 
 // The board shows few controls, keeps them in place, and loses no press.
 

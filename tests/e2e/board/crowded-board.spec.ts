@@ -1,9 +1,10 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { bottomBar, openMenu } from '#tests/e2e/support/board-page'
+import { button, phone } from '#tests/e2e/support/screen'
 import type { ApiBoard, ApiGuest } from '#tests/support/board/api-board'
 import { roomNames, roomTopics } from '#tests/support/board/full-room'
 import { axeFindings, shownLinesOf, sidewaysFindings } from '#tests/support/browser/looks'
-import { test as base, button, laptop, open, openAs, phone } from './boards.ts'
+import { test as base, laptop, open, openAs } from './boards.ts'
 
 // One table of 17 people with 20 topics: what must be in sight, and what must not move.
 

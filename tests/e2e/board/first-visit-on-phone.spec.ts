@@ -1,7 +1,8 @@
 import { expect } from '@playwright/test'
 import { bottomBar } from '#tests/e2e/support/board-page'
+import { button } from '#tests/e2e/support/screen'
 import { addNameAs } from '#tests/support/browser/guest'
-import { button, open, test } from './boards.ts'
+import { open, test } from './boards.ts'
 
 test.use({ viewport: { width: 390, height: 844 } })
 

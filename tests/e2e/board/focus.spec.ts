@@ -2,8 +2,9 @@ import { expect } from '@playwright/test'
 import { expectInSight } from '#tests/e2e/evening/in-sight'
 import { untilSaved } from '#tests/e2e/evening/people'
 import { answerField, chooseInMore } from '#tests/e2e/support/board-page'
+import { button, phone } from '#tests/e2e/support/screen'
 import { joinBoardAs } from '#tests/support/browser/guest'
-import { button, laptop, open, openAs, phone, test } from './boards.ts'
+import { laptop, open, openAs, test } from './boards.ts'
 
 // Where the focus goes, and what stays in sight, while the board changes under someone's hands.
 

@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test'
 import { bottomBar } from '#tests/e2e/support/board-page'
+import { button, findings, phone } from '#tests/e2e/support/screen'
 import { joinBoardAs } from '#tests/support/browser/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
-import { button, open, phone, test } from './boards.ts'
+import { open, test } from './boards.ts'
 
 test.use({ viewport: phone })
 
@@ -29,7 +29,7 @@ test('a guest corrects their name, and hands the phone on', async ({ page, board
   await dialog.getByLabel('Your name').fill(' ')
   await dialog.getByRole('button', { name: 'Save name' }).click()
   await expect(dialog).toContainText('Enter your name.')
-  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+  expect(await findings(page)).toEqual([])
   await dialog.getByLabel('Your name').fill('John')
   await dialog.getByRole('button', { name: 'Save name' }).click()
 

@@ -1,18 +1,13 @@
 import { expect } from '@playwright/test'
-import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/database/dump'
-import { rowsOf } from '#tests/support/database/rows'
+import { inMinutes } from '#tests/support/community/meeting'
+import { aMeeting, query } from '#tests/support/database/dump'
+import { sendCommand } from '#tests/support/sites/requests'
 import { signInAs } from '#tests/support/sites/site'
 
-const inMinutes = (minutes: number) => new Date(Date.now() + minutes * 60_000)
-
 test('voting early is not the meeting, and open pages follow its start and its close', async ({ page, browser }) => {
-  const { id, slug } = await aMeeting('Coffee by the clock', { startsAt: inMinutes(60), endsAt: inMinutes(120) })
-  const setPhase = async (phase: string) => {
-    const data = { id: newId(), type: 'set-phase', phase }
-    await expect(await page.request.post(`/api/boards/${id}/commands`, { data })).toBeOK()
-  }
+  const { id, slug } = await aMeeting('Coffee by the clock', inMinutes(60))
+  const setPhase = (phase: string) => sendCommand(page.request, id, { type: 'set-phase', phase })
   await signInAs(page, 'organizer')
   await setPhase('voting')
   await page.goto(`/events/${slug}/board`)
@@ -26,7 +21,7 @@ test('voting early is not the meeting, and open pages follow its start and its c
   await expect(liveNow).toBeHidden()
 
   const move = 'UPDATE "Event" SET "startsAt" = $2, revision = revision + 1 WHERE id = $1'
-  await rowsOf(await siteDatabase(), move, [id, inMinutes(-1)])
+  await query(move, id, inMinutes(-1).startsAt)
   await expect(changeTime).toBeHidden({ timeout: 30_000 })
   // Repeated, because the page only starts to count once its scripts have loaded.
   await expect(async () => {

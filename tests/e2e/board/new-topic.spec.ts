@@ -2,9 +2,10 @@ import { expect, type Page } from '@playwright/test'
 import { paths } from '#lib/paths'
 import { expectInSight } from '#tests/e2e/evening/in-sight'
 import { chooseInMore } from '#tests/e2e/support/board-page'
+import { phone } from '#tests/e2e/support/screen'
 import type { ApiBoard } from '#tests/support/board/api-board'
 import { someTitles } from '#tests/support/board/wall-boards'
-import { openAs, phone, test, topicField } from './boards.ts'
+import { openAs, test, topicField } from './boards.ts'
 
 const titles = someTitles(8)
 

@@ -1,12 +1,13 @@
 import { expect, type Page } from '@playwright/test'
 import { chooseInMenu } from '#tests/e2e/support/board-page'
 import { dontWaitForScripts, openWithoutScriptsYet } from '#tests/e2e/support/browser'
+import { phone } from '#tests/e2e/support/screen'
 import type { ApiBoard } from '#tests/support/board/api-board'
 import { joinBoardAs } from '#tests/support/browser/guest'
 import { axeFindings } from '#tests/support/browser/looks'
 import { startRelay } from '#tests/support/browser/relay'
 import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/sites/site'
-import { test as base, open, openAs, phone } from './boards.ts'
+import { test as base, open, openAs } from './boards.ts'
 
 /** A board on which “Tea” is being discussed. */
 type Hour = ApiBoard & { topicId: string; timeboxId: string }

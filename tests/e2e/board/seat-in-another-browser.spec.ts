@@ -1,13 +1,13 @@
 import { type APIRequestContext, expect, type Locator, type Page } from '@playwright/test'
 import { untilSaved } from '#tests/e2e/evening/people'
 import { bottomBar } from '#tests/e2e/support/board-page'
+import { button, findings, phone } from '#tests/e2e/support/screen'
 import type { ApiBoard } from '#tests/support/board/api-board'
-import { actByLink, awaitConfirmLink, awaitSeatMail, joinBoardAs } from '#tests/support/browser/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
-import { siteDatabase } from '#tests/support/database/dump'
-import { rowsOf } from '#tests/support/database/rows'
+import { actByLink, awaitConfirmLink, awaitSeatMail, codeIn, joinBoardAs } from '#tests/support/browser/guest'
+import { axeFindings } from '#tests/support/browser/looks'
+import { query } from '#tests/support/database/dump'
 import { awaitMail, freshAddress, linkTo, mailsTo } from '#tests/support/sites/site'
-import { test as base, button, openAs, phone, topicField } from './boards.ts'
+import { test as base, openAs, topicField } from './boards.ts'
 
 // A guest's seat is in their mail app's browser, and the QR code opens another one: `page`.
 
@@ -58,7 +58,7 @@ async function askForCode(page: Page, email: string): Promise<string> {
   await expect(sheetOf(page)).toContainText(`We emailed ${email}.`)
 
   await expect.poll(async () => (await mailsTo(page.request, email)).length).toBeGreaterThan(before)
-  return /^\s*(\d{6})\s*$/m.exec((await awaitMail(page.request, email, /Sign in/)).text)?.[1] ?? ''
+  return codeIn(await awaitMail(page.request, email, /Sign in/))
 }
 
 async function enterCode(page: Page, code: string): Promise<void> {
@@ -91,11 +91,11 @@ test('a vote leads to the guest’s own seat, and both browsers share one ballot
   await expect(sheetOf(page).getByLabel('Your name')).toBeFocused()
 
   await button(sheetOf(page), 'I have a seat').click()
-  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+  expect(await findings(page)).toEqual([])
   const code = await askForCode(page, email)
   await expect(page.getByLabel('Code')).toBeFocused()
   await expect(page.getByLabel('Code')).toHaveAttribute('autocomplete', 'one-time-code')
-  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+  expect(await findings(page)).toEqual([])
   await enterCode(page, code)
 
   await expect(sheetOf(page)).toBeHidden()
@@ -163,7 +163,7 @@ test('the sheet says what is wrong with an address, a code or the connection', a
   await expect(error).toHaveText('That’s not the right code. 4 tries left.')
 
   const expire = `UPDATE "SignInRequest" SET "expiresAt" = now() - interval '1 second' WHERE email = $1`
-  await rowsOf(await siteDatabase(), expire, [email])
+  await query(expire, email)
   await enterCode(page, right)
   await expect(error).toContainText('no longer works')
   await expect(page.getByLabel('Email')).toHaveValue(email)

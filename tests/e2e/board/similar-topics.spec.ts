@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
-import { button, openAs, test, topicField } from './boards.ts'
+import { button } from '#tests/e2e/support/screen'
+import { openAs, test, topicField } from './boards.ts'
 
 test('a guest votes for a similar topic instead of proposing it', async ({ page, aBoard }) => {
   const board = await aBoard('What is like it')

@@ -1,9 +1,10 @@
 import { expect, type Page } from '@playwright/test'
+import { button, phone } from '#tests/e2e/support/screen'
 import type { ApiGuest } from '#tests/support/board/api-board'
 import { roomNames, roomTopics } from '#tests/support/board/full-room'
 import { joinBoardAs } from '#tests/support/browser/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
-import { button, laptop, open, openAs, phone, test } from './boards.ts'
+import { laptop, open, openAs, test } from './boards.ts'
 
 // An hour with 23 people at three tables: a moderator's laptop, a phone, and the others through the API.
 

@@ -88,7 +88,8 @@ test('an unsent vote and half-typed text survive a reload', async ({ page, aBoar
 })
 
 test('votes and text from an outage are sent when the network returns', async ({ page, aBoard }) => {
-  const votes = await openVote(page, await aBoard('Kept over an outage'))
+  const board = await aBoard('Kept over an outage')
+  const votes = await openVote(page, board)
   await page.context().setOffline(true)
   await page.getByRole('button', { name: 'Vote for Apples' }).click()
   const title = topicField(page)
@@ -101,6 +102,25 @@ test('votes and text from an outage are sent when the network returns', async ({
   await expect(page.locator('.connection.on')).toBeVisible({ timeout: 30_000 })
   await expect(page.getByText('Sent from a tunnel')).toHaveCount(1)
   await expect(title).toHaveValue('Half a th')
+
+  await test.step('a half-typed note outlasts an outage too', async () => {
+    const topicId = await board.moderate({ type: 'propose', title: 'Berries' })
+    await board.setPhase('discussing')
+    await board.moderate({ type: 'start-topic', topicId })
+    const note = page.getByLabel(/^Add a note to/)
+    await note.fill('Half a li')
+
+    await page.context().setOffline(true)
+    await expect(page.locator('.connection.on')).toBeHidden()
+    await note.pressSequentially('ne')
+    await page.context().setOffline(false)
+    await expect(page.locator('.connection.on')).toBeVisible({ timeout: 30_000 })
+    await expect(note).toHaveValue('Half a line')
+
+    await note.press('Enter')
+    await expect(page.locator('.stage-notes').getByText('Half a line')).toBeVisible()
+    await expect.poll(async () => JSON.stringify(await board.read())).toContain('Half a line')
+  })
 })
 
 test('texts outlast their tab, are saved once by two tabs, and are deleted on signing out, after asking', async ({

@@ -1,25 +1,19 @@
-import { type APIRequestContext, expect } from '@playwright/test'
+import { expect } from '@playwright/test'
 import type { BoardView } from '#domains/board/view/view'
 import { newId } from '#lib/ids'
+import type { Meeting } from '#tests/support/community/meeting'
+import { post, sendCommand } from '#tests/support/sites/requests'
 import { type ApiEvent, linkTo, type SentMail } from '#tests/support/sites/site'
 import type { Someone } from './people.ts'
 
 // People whose screen doesn't matter send what their browser would.
-
-export type EventAddress = { id: string; slug: string }
-
-export async function post(from: APIRequestContext, path: string, data: object) {
-  const answer = await from.post(path, { data })
-  expect(answer.ok(), `${path}: ${await answer.text()}`).toBe(true)
-  return answer.json()
-}
 
 /** The token of an email's link to this part of the site. */
 export function tokenIn(mail: SentMail, part: string): string {
   return new URL(linkTo(mail, part)).pathname.split('/').at(-1) ?? ''
 }
 
-export async function eventCalled(title: string, { api }: Someone): Promise<EventAddress> {
+export async function eventCalled(title: string, { api }: Someone): Promise<Meeting> {
   const { events } = (await (await api.get('/api/events')).json()) as { events: ApiEvent[] }
   const event = events.find((listed) => listed.title === title)
   if (!event) throw new Error(`No event is called “${title}”.`)
@@ -27,7 +21,7 @@ export async function eventCalled(title: string, { api }: Someone): Promise<Even
 }
 
 /** RSVPs and confirms, which signs them in. */
-export async function rsvp({ api, name, email, mail }: Someone, { slug }: EventAddress, mode: 'in-person' | 'online') {
+export async function rsvp({ api, name, email, mail }: Someone, { slug }: Meeting, mode: 'in-person' | 'online') {
   await post(api, `/api/events/${slug}/rsvps`, { name, email, mode })
   await post(api, `/api/rsvps/${tokenIn(await mail(/Confirm your RSVP/), '/rsvp/')}`, { action: 'confirm', mode })
 }
@@ -40,12 +34,14 @@ export async function enterCallByApi({ api, mail }: Someone, subject: RegExp): P
 /** One person's part on a board. */
 export class BoardByApi {
   readonly #person: Someone
+  readonly #boardId: string
   readonly #url: string
   #stream = new AbortController()
 
-  constructor(person: Someone, url: string) {
+  constructor(person: Someone, siteUrl: string, boardId: string) {
     this.#person = person
-    this.#url = url
+    this.#boardId = boardId
+    this.#url = `${siteUrl}/api/boards/${boardId}`
   }
 
   /** Joins as the signed-in member, or as a guest with the code of the room's link. */
@@ -71,10 +67,8 @@ export class BoardByApi {
   }
 
   /** Returns the command's id, which is also that of a new topic. */
-  async send(command: object): Promise<string> {
-    const id = newId()
-    await post(this.#person.api, `${this.#url}/commands`, { id, ...command })
-    return id
+  send(command: object): Promise<string> {
+    return sendCommand(this.#person.api, this.#boardId, command)
   }
 
   async vote(title: string): Promise<void> {

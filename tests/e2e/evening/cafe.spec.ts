@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { type BoardByApi, type EventAddress, eventCalled, post, rsvp } from '#tests/e2e/evening/by-api'
+import { type BoardByApi, eventCalled, rsvp } from '#tests/e2e/evening/by-api'
 import { secondThursdayOf, startCommunity } from '#tests/e2e/evening/community'
 import { expectInSight, expectToSee, expectWholeInHeader, keepScreen, tap, typeInto } from '#tests/e2e/evening/in-sight'
 import { pressInMail } from '#tests/e2e/evening/mailbox'
@@ -16,8 +16,10 @@ import { type Evening, test, tonight } from '#tests/e2e/evening/setup'
 import { Tally } from '#tests/e2e/evening/tally'
 import { answerField, bottomBar, chooseInMore, choosePhase } from '#tests/e2e/support/board-page'
 import { expectDraft } from '#tests/e2e/support/notes-draft'
-import { guestWords } from '#tests/support/browser/guest'
+import { codeIn, guestWords } from '#tests/support/browser/guest'
+import type { Meeting } from '#tests/support/community/meeting'
 import type { Clock } from '#tests/support/sites/clock'
+import { post } from '#tests/support/sites/requests'
 
 // Nine people at a café table, with eight phones and no wall. `tap` and `expectToSee` never scroll; `press` may.
 
@@ -37,7 +39,7 @@ const tally = new Tally<{ name: string; phone?: Page }>()
 const moderatorsTaps: string[] = []
 let evening: Evening
 let clock: Clock
-let event: EventAddress
+let event: Meeting
 /** What the QR code says. */
 let scanned: URL
 /** Organizes and moderates. */
@@ -208,7 +210,7 @@ async function findOwnSeat() {
   await keepScreen(phone, '09 guest gives an address')
   await tap(sheet, 'Email me a code')
 
-  const [code = ''] = /\b\d{3} ?\d{3}\b/.exec((await dana.mail(/sign.?in/i)).text) ?? []
+  const code = codeIn(await dana.mail(/sign.?in/i))
   await typeInto(sheet.getByLabel('Code'), code)
   await keepScreen(phone, '10 guest gives the code')
   await tap(sheet, 'Sign in')

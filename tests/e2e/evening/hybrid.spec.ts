@@ -1,6 +1,6 @@
 import { type APIRequestContext, expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { type BoardByApi, type EventAddress, enterCallByApi, post, rsvp } from '#tests/e2e/evening/by-api'
+import { type BoardByApi, enterCallByApi, rsvp } from '#tests/e2e/evening/by-api'
 import { secondThursdayOf, startCommunity } from '#tests/e2e/evening/community'
 import { expectInSight, expectToSee, keepScreen, tap, typeInto } from '#tests/e2e/evening/in-sight'
 import { pressInMail } from '#tests/e2e/evening/mailbox'
@@ -18,6 +18,8 @@ import { Tally } from '#tests/e2e/evening/tally'
 import { chooseInMore, chooseInTimer, choosePhase } from '#tests/e2e/support/board-page'
 import { expectDraft } from '#tests/e2e/support/notes-draft'
 import { guestWords } from '#tests/support/browser/guest'
+import type { Meeting } from '#tests/support/community/meeting'
+import { post } from '#tests/support/sites/requests'
 import { signInByMail } from '#tests/support/sites/site'
 
 // A room with three chairs, a call, a door and a wall. Only people whose screens matter have a browser.
@@ -31,7 +33,7 @@ const decision = 'We rehearse every quarter.'
 
 const tally = new Tally<{ name: string }>()
 let evening: Evening
-let event: EventAddress
+let event: Meeting
 let topicId: string
 /** The organizer, who stays at home. */
 let olga: APIRequestContext

@@ -14,10 +14,11 @@ import {
   type WithLaptop,
   type WithPhone,
 } from '#tests/e2e/evening/people'
-import { phoneScreen, test } from '#tests/e2e/evening/setup'
+import { test } from '#tests/e2e/evening/setup'
 import { choosePhase } from '#tests/e2e/support/board-page'
 import { publishFromReview } from '#tests/e2e/support/notes-draft'
-import { expectSeatSaved, guestWords } from '#tests/support/browser/guest'
+import { phone as phoneScreen } from '#tests/e2e/support/screen'
+import { codeIn, expectSeatSaved, guestWords } from '#tests/support/browser/guest'
 import { insertion } from '#tests/support/database/rows'
 import type { Clock } from '#tests/support/sites/clock'
 import type { OwnSite } from '#tests/support/sites/own-site'
@@ -118,7 +119,7 @@ async function joinInSevenSteps({ name, email, mail }: Someone, phone: Page): Pr
   await expectToRead(phone, 'Use your work email address')
   await use(main.getByLabel('Email', { exact: true }), email)
   await use(button(main, 'Email me a link'))
-  const [, code = ''] = /^ {4}(\d{6})$/m.exec((await mail(/Sign in/)).text) ?? []
+  const code = codeIn(await mail(/Sign in/))
   await use(main.getByLabel('Code'), code)
   await use(button(main, 'Sign in'))
   await use(main.getByLabel('Your name'), name)

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { type BoardByApi, enterCallByApi, eventCalled, post, tokenIn } from '#tests/e2e/evening/by-api'
+import { type BoardByApi, enterCallByApi, eventCalled, tokenIn } from '#tests/e2e/evening/by-api'
 import { secondThursdayOf, startCommunity } from '#tests/e2e/evening/community'
 import { linkLabeled, pressInMail } from '#tests/e2e/evening/mailbox'
 import {
@@ -19,6 +19,7 @@ import { chooseInMore, chooseInTimer, choosePhase } from '#tests/e2e/support/boa
 import { eventIdOf, expectDraft, openNotesEditor, publishFromReview } from '#tests/e2e/support/notes-draft'
 import { addNameAs, confirmSeat, expectSeatSaved, guestWords } from '#tests/support/browser/guest'
 import type { Clock } from '#tests/support/sites/clock'
+import { post } from '#tests/support/sites/requests'
 import { unfold } from '#tests/support/sites/site'
 
 // An online evening of a new community. The test keeps its own count of people and votes, and compares it with the numbers

@@ -1,6 +1,7 @@
 import { type BrowserContextOptions, type Page, request } from '@playwright/test'
 import { findLibfaketime } from '#tests/commands/testing/clock'
 import { test as browserTest, needs } from '#tests/e2e/support/browser'
+import { phone } from '#tests/e2e/support/screen'
 import { Clock } from '#tests/support/sites/clock'
 import { OwnSite } from '#tests/support/sites/own-site'
 import { copySample } from '#tests/support/sites/seeded-folder'
@@ -22,9 +23,6 @@ export type Evening = SiteWithClock & {
 
 /** A time on the day of February's event. */
 export const tonight = (time: string): Date => new Date(`${secondThursdayOf('02')}T${time}Z`)
-
-/** What is left of a 390 x 844 screen between a browser's bars. */
-export const phoneScreen = { width: 390, height: 664 }
 
 /** The `test` of the evenings. Each begins on January 2. Those of a worker take turns on one site, which saves its start. */
 export const test = browserTest.extend<{ evening: Evening }, { siteWithClock: SiteWithClock | null }>({
@@ -62,7 +60,7 @@ export const test = browserTest.extend<{ evening: Evening }, { siteWithClock: Si
       await clock.add(context)
       return context.newPage()
     }
-    const aPhone = () => aDevice({ viewport: phoneScreen, isMobile: true, hasTouch: true })
+    const aPhone = () => aDevice({ viewport: phone, isMobile: true, hasTouch: true })
     const aLaptop = () => aDevice({ viewport: { width: 1366, height: 768 } })
 
     await removeCommunity(site)
@@ -75,7 +73,7 @@ export const test = browserTest.extend<{ evening: Evening }, { siteWithClock: Si
       withPhone: (name) => aPhone().then((phone) => ({ ...someone(name, phone.request), phone })),
       withLaptop: (name) => aLaptop().then((laptop) => ({ ...someone(name, laptop.request), laptop })),
       withoutScreen: async (name) => someone(name, opened.use(await request.newContext({ baseURL }))),
-      boardByApi: (person, eventId) => opened.use(new BoardByApi(person, `${baseURL}/api/boards/${eventId}`)),
+      boardByApi: (person, eventId) => opened.use(new BoardByApi(person, baseURL, eventId)),
     })
   },
 })

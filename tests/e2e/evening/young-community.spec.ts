@@ -6,16 +6,16 @@ import { button, expectToRead, press, propose, untilSaved, type WithLaptop } fro
 import { type Evening, test } from '#tests/e2e/evening/setup'
 import { answerField, choosePhase } from '#tests/e2e/support/board-page'
 import { eventIdOf, expectDraft } from '#tests/e2e/support/notes-draft'
+import { findings } from '#tests/e2e/support/screen'
 import { youngReadme } from '#tests/e2e/support/young-community'
 import { joinBoardAs } from '#tests/support/browser/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
 
 // A community's first weeks. Its pages are emptier than the sample's, like those of most real sites.
 
 const sectionOf = (page: Page, name: string) => page.locator('section', { has: page.getByRole('heading', { name }) })
 
 async function checkLooks(page: Page, name: string) {
-  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+  expect(await findings(page)).toEqual([])
   await keepScreen(page, name)
 }
 

@@ -1,10 +1,10 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
+import { phone } from '#tests/e2e/support/screen'
 import { saveSeatButton } from '#tests/support/browser/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
 import { anEveningWithGuests } from '#tests/support/sites/event-scenes'
 
-const phone = { width: 390, height: 664 }
 const laptop = { width: 1440, height: 900 }
 
 async function expectOnFirstScreen(page: Page, parts: Locator[], button: Locator): Promise<void> {

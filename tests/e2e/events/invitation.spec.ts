@@ -1,23 +1,16 @@
-import { expect, type Page } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
+import { findings, phone } from '#tests/e2e/support/screen'
 import { awaitSeatMail, saveSeatButton } from '#tests/support/browser/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { sidewaysFindings } from '#tests/support/browser/looks'
+import { inMinutes } from '#tests/support/community/meeting'
 import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
-import {
-  anInvitedPerson,
-  aSubscriber,
-  inMinutes,
-  invite,
-  propose,
-  uniqueTitle,
-} from '#tests/support/sites/event-scenes'
+import { anInvitedPerson, aSubscriber, invite, propose, uniqueTitle } from '#tests/support/sites/event-scenes'
 import { linkTo, signInAs, signInByApi, unfold } from '#tests/support/sites/site'
 
 // What a phone's browser leaves for the page.
-test.use({ viewport: { width: 390, height: 664 } })
-
-const findings = async (page: Page) => [...(await axeFindings(page)), ...(await sidewaysFindings(page))]
+test.use({ viewport: phone })
 
 test('an organizer has the note and Send on the first screen, and a typed day outlasts the preview', async ({
   page,

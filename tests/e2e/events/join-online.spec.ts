@@ -2,17 +2,11 @@ import { createServer, type Server } from 'node:http'
 import { expect, type Page } from '@playwright/test'
 import { chooseInMenu, openMenu } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
+import { button, findings } from '#tests/e2e/support/screen'
 import { saveSeat } from '#tests/support/browser/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
-import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
-import {
-  changeMeeting,
-  inMinutes,
-  type Meeting,
-  personalLinksOf,
-  proposeAsGuest,
-  query,
-} from '#tests/support/sites/event-scenes'
+import { inMinutes, type Meeting } from '#tests/support/community/meeting'
+import { aMeeting, postponeMeeting, query } from '#tests/support/database/dump'
+import { changeMeeting, personalLinksOf, proposeAsGuest } from '#tests/support/sites/event-scenes'
 import { freshAddress, signInAs } from '#tests/support/sites/site'
 
 /** A page on this machine that stands in for the meeting. */
@@ -48,8 +42,6 @@ async function expectCallAndBoard(page: Page, press: () => Promise<void>): Promi
   await expect(page).toHaveURL(`/events/${event.slug}/board`)
 }
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const findings = async (page: Page) => [...(await axeFindings(page)), ...(await sidewaysFindings(page))]
 const peopleOnBoard = async (page: Page) => (await (await page.request.get(`/api/boards/${event.id}`)).json()).people
 
 test('a guest’s personal link opens the call and the board, which leads only them back to the call', async ({

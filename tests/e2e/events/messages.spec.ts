@@ -4,7 +4,8 @@ import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
 import { awaitSeatMail, saveSeat } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
-import { aGuest, post } from '#tests/support/sites/event-scenes'
+import { aGuest } from '#tests/support/sites/event-scenes'
+import { post } from '#tests/support/sites/requests'
 import { awaitMail, freshAddress, linksOf, signInByApi } from '#tests/support/sites/site'
 
 /** Saves or sends a message to the one guest of a new event. */

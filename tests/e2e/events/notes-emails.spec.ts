@@ -2,8 +2,10 @@ import { expect } from '@playwright/test'
 import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
 import { publishFromReview } from '#tests/e2e/support/notes-draft'
+import { inMinutes } from '#tests/support/community/meeting'
 import { aMeeting } from '#tests/support/database/dump'
-import { aGuest, inMinutes, post } from '#tests/support/sites/event-scenes'
+import { aGuest } from '#tests/support/sites/event-scenes'
+import { post } from '#tests/support/sites/requests'
 import { signInAs } from '#tests/support/sites/site'
 
 test('the notes say who gets them by email, and “Send now” waits for autosaved changes', async ({ page }) => {

@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { openWithoutScriptsYet, test } from '#tests/e2e/support/browser'
+import { findings, phone } from '#tests/e2e/support/screen'
 import {
   awaitConfirmCode,
   awaitConfirmLink,
@@ -9,9 +10,11 @@ import {
   saveSeat,
   saveSeatButton,
 } from '#tests/support/browser/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
-import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
-import { aGuest, inMinutes, post, query } from '#tests/support/sites/event-scenes'
+import { sidewaysFindings } from '#tests/support/browser/looks'
+import { inMinutes } from '#tests/support/community/meeting'
+import { aMeeting, postponeMeeting, query } from '#tests/support/database/dump'
+import { aGuest } from '#tests/support/sites/event-scenes'
+import { post } from '#tests/support/sites/requests'
 import { awaitMail, freshAddress, linkTo } from '#tests/support/sites/site'
 
 test.describe('without JavaScript', () => {
@@ -69,7 +72,7 @@ test.describe('without JavaScript', () => {
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, timezoneId: 'Asia/Tokyo' })
+  test.use({ viewport: phone, hasTouch: true, isMobile: true, timezoneId: 'Asia/Tokyo' })
 
   async function readConductAndReturn(page: Page): Promise<void> {
     await page.locator('a[href="/conduct"]').first().tap()
@@ -128,7 +131,7 @@ test.describe('on a phone', () => {
     await page.getByRole('link', { name: 'Save a seat' }).first().tap()
     await expect(code).toBeFocused()
     for (const part of [card.getByText('Check your email.'), code]) await expect(part).toBeInViewport({ ratio: 1 })
-    expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+    expect(await findings(page)).toEqual([])
 
     await page.getByRole('link', { name: 'Propose a topic' }).first().tap()
     await page.locator(`a[href="/events/${event.slug}"]`).filter({ visible: true }).first().tap()

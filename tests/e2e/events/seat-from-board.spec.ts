@@ -2,6 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { bottomBar } from '#tests/e2e/support/board-page'
 import { test } from '#tests/e2e/support/browser'
+import { findings, phone } from '#tests/e2e/support/screen'
 import {
   addNameAs,
   awaitConfirmCode,
@@ -9,14 +10,15 @@ import {
   expectSeatSaved,
   saveSeatButton,
 } from '#tests/support/browser/guest'
-import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
-import { aMeeting } from '#tests/support/database/dump'
-import { changeMeeting, inMinutes, post, proposeAsGuest, query } from '#tests/support/sites/event-scenes'
+import { inMinutes } from '#tests/support/community/meeting'
+import { aMeeting, query } from '#tests/support/database/dump'
+import { changeMeeting, proposeAsGuest } from '#tests/support/sites/event-scenes'
+import { post } from '#tests/support/sites/requests'
 import { freshAddress, signInAs } from '#tests/support/sites/site'
 
 // Someone uses an event's board on a phone, before they have a seat.
 
-test.use({ viewport: { width: 390, height: 664 } })
+test.use({ viewport: phone })
 
 const joinUrl = 'https://example.org/room'
 
@@ -42,7 +44,7 @@ test('a stranger who proposes and votes is told that they have no seat, and keep
     .poll(async () => (await (await page.request.get(`/api/boards/${event.id}`)).json()).me.votes)
     .toHaveLength(1)
   await expect(bar.getByText('You don’t have a seat yet')).toBeInViewport()
-  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+  expect(await findings(page)).toEqual([])
 
   await page.getByRole('button', { name: /^People on this board/ }).click()
   await expect(page.getByText(`You’re here as ${name}.`)).toBeVisible()
@@ -61,7 +63,7 @@ test('a stranger who proposes and votes is told that they have no seat, and keep
 
   const code = page.getByLabel('Code', { exact: true })
   await expect(code).toBeInViewport({ ratio: 1 })
-  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+  expect(await findings(page)).toEqual([])
   await code.pressSequentially(await awaitConfirmCode(page.request, email))
   await expectSeatSaved(page)
 
@@ -119,7 +121,7 @@ test('days after an evening on paper, the open board can only be read, and a top
   await expect(page.getByText('This event is over. You can still read the board.')).toBeInViewport()
   await expect(bottomBar(page).getByRole('link', { name: 'Next event' })).toBeInViewport()
   await expect(page.getByRole('button', { name: /^(Propose|Vote for)/ })).toHaveCount(0)
-  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+  expect(await findings(page)).toEqual([])
   await page.getByRole('button', { name: 'More for Clock skew' }).click()
   await expect(page.getByRole('button', { name: 'Withdraw Clock skew' })).toBeVisible()
 })

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
-import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { findings } from '#tests/e2e/support/screen'
 import { aResource, removeResource } from '#tests/support/sites/library'
 import { publishedNotes, signInAsNoteTaker } from '#tests/support/sites/notes'
 import { signInByApi } from '#tests/support/sites/site'
@@ -49,7 +49,7 @@ test('typed notes lead with each takeaway, keep their anchors, link to the libra
   await expect(page.locator('.notes-page img')).toBeHidden()
   await expect(notes).not.toContainText('0 votes')
   await expect(notes.getByRole('link', { name: 'On jitter', exact: true })).toHaveAttribute('href', `${url}#jitter`)
-  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+  expect(await findings(page)).toEqual([])
 
   await test.step('the narrowest phone has search in the header', async () => {
     await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }))

@@ -1,21 +1,19 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
 import { openNotesEditor, openNotesMenu, publishFromReview } from '#tests/e2e/support/notes-draft'
+import { button, phone } from '#tests/e2e/support/screen'
 import { axeFindings } from '#tests/support/browser/looks'
-import { siteDatabase } from '#tests/support/database/dump'
-import { rowsOf } from '#tests/support/database/rows'
+import { query } from '#tests/support/database/dump'
 import { aDraftToReview } from '#tests/support/sites/notes'
 import { signInAs } from '#tests/support/sites/site'
 
 // An event's Notes page in Organize: the review, and what it shows afterward.
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const mainButton = (page: Page) => page.locator('main .button-primary:visible')
 const withLink = (page: Page) => page.getByLabel('Only people with the link')
 const shownText = (page: Page, words: string | RegExp) => page.getByText(words).filter({ visible: true })
 
 const text = '## Clocks\n\n- They drift <b>& stall</b>\n\nTakeaway: Use two.'
-const phone = { width: 390, height: 664 }
 
 async function openReview(page: Page, markdown = text) {
   await signInAs(page, 'organizer')
@@ -210,7 +208,7 @@ test('an open page drops the series’ last choice of readers once the Chatham H
   await page.goto(review)
   await expect(page.getByLabel('Everyone on the web')).toBeChecked()
 
-  await rowsOf(await siteDatabase(), 'UPDATE "Event" SET "chathamHouse" = true WHERE "id" = $1', [id])
+  await query('UPDATE "Event" SET "chathamHouse" = true WHERE "id" = $1', id)
   await page.getByRole('textbox', { name: 'Add a takeaway: Layoffs' }).fill('Listen')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('listitem').getByText('Listen')).toBeVisible()

@@ -2,8 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
 import { openNotesEditor } from '#tests/e2e/support/notes-draft'
 import { axeFindings } from '#tests/support/browser/looks'
-import { siteDatabase } from '#tests/support/database/dump'
-import { rowsOf } from '#tests/support/database/rows'
+import { query } from '#tests/support/database/dump'
 import { aDraftToEdit, signInAsNoteTaker } from '#tests/support/sites/notes'
 import { signInAs, signInByApi } from '#tests/support/sites/site'
 import {
@@ -157,7 +156,7 @@ test('a new page whose answer was lost is added once', async ({ page }) => {
   await press(page, 'Save draft')
   await expect(page.getByRole('heading', { name: title })).toBeVisible()
 
-  const pages = await rowsOf(await siteDatabase(), 'SELECT "description" FROM "Entry" WHERE "title" = $1', [title])
+  const pages = await query('SELECT "description" FROM "Entry" WHERE "title" = $1', title)
   expect(pages).toEqual([{ description: 'A second try' }])
   await expect.poll(() => textsOnDevice(page)).toBe(0)
 })

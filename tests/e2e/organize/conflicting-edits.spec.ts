@@ -1,14 +1,13 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
-import { siteDatabase } from '#tests/support/database/dump'
-import { insertion, rowsOf } from '#tests/support/database/rows'
+import { insertRows, query } from '#tests/support/database/dump'
 import { aResource, removeResource } from '#tests/support/sites/library'
 import { freshAddress, signInAs } from '#tests/support/sites/site'
 
 test('an organizer’s form keeps what was typed through a refusal and a conflict', async ({ page }) => {
-  const [database, id] = [await siteDatabase(), await aResource({})]
-  const storedAuthor = () => rowsOf(database, 'SELECT "author" FROM "Resource" WHERE "id" = $1', [id])
+  const id = await aResource({})
+  const storedAuthor = () => query('SELECT "author" FROM "Resource" WHERE "id" = $1', id)
   const author = page.getByLabel('Author')
   const startHere = page.getByRole('checkbox', { name: 'Show under “Start here”' })
   const save = page.getByRole('button', { name: 'Save', exact: true })
@@ -26,7 +25,7 @@ test('an organizer’s form keeps what was typed through a refusal and a conflic
   })
 
   await test.step('a stale save is refused, and shows both versions', async () => {
-    await rowsOf(database, `UPDATE "Resource" SET "author" = 'Espresso', "revision" = 1 WHERE "id" = $1`, [id])
+    await query(`UPDATE "Resource" SET "author" = 'Espresso', "revision" = 1 WHERE "id" = $1`, id)
     await save.click()
     await expect(page.getByRole('main').getByRole('alert')).toContainText(/Someone else just.*Espresso/)
     await expect(author).toHaveValue('Cortado')
@@ -61,17 +60,16 @@ const forms = [
 
 for (const { table, field, row, theirs, path } of forms)
   test(`after a conflict over ${table}.${field}, the next save counts`, async ({ page }) => {
-    const [database, id] = [await siteDatabase(), newId()]
+    const id = newId()
     const form = page.locator(`form:has([value="${id}"]):has([name="${field}"])`)
     const input = form.locator(`[name="${field}"]`)
     const save = form.getByRole('button', { name: /^Save/ }).first()
-    const stored = () =>
-      rowsOf(database, `SELECT "${field}" FROM "${table}" WHERE "id" = $1`, [id]).then(JSON.stringify)
-    await rowsOf(database, ...insertion(table, { id, ...row }))
+    const stored = () => query(`SELECT "${field}" FROM "${table}" WHERE "id" = $1`, id).then(JSON.stringify)
+    await insertRows([table, { id, ...row }])
     await signInAs(page, 'organizer')
     await page.goto(`/organize/${path(id)}`)
 
-    await rowsOf(database, `UPDATE "${table}" SET ${theirs} WHERE "id" = $1`, [id])
+    await query(`UPDATE "${table}" SET ${theirs} WHERE "id" = $1`, id)
     await input.fill('cortado')
     await save.click()
     await expect(form).toContainText(/Someone else just.*espresso/)
@@ -80,5 +78,5 @@ for (const { table, field, row, theirs, path } of forms)
     await save.click()
     await expect(page.getByText('Someone else just')).toHaveCount(0)
     await expect.poll(stored).toContain('cortado')
-    await rowsOf(database, `DELETE FROM "${table}" WHERE "id" = $1`, [id])
+    await query(`DELETE FROM "${table}" WHERE "id" = $1`, id)
   })

@@ -3,7 +3,7 @@ import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
 import { aMeeting } from '#tests/support/database/dump'
 import { twoTopicsLeftOver } from '#tests/support/sites/left-over-topics'
-import { moderatorOf } from '#tests/support/sites/notes'
+import { sendCommand } from '#tests/support/sites/requests'
 import { freshAddress, openPageMenu, openRowMenu, signInAs, unfold } from '#tests/support/sites/site'
 
 test.use({ javaScriptEnabled: false })
@@ -68,7 +68,7 @@ test.describe('with JavaScript', () => {
   test('left-over topics are brought up and dropped on the overview and on the board', async ({ page }) => {
     await signInAs(page, 'organizer')
     const { next } = await twoTopicsLeftOver(page.request)
-    const moderate = moderatorOf(page.request, next.id)
+    const moderate = (command: object) => sendCommand(page.request, next.id, command)
     const button = (name: string) => page.getByRole('button', { name, exact: true })
 
     await page.goto(`/organize/events/${next.id}`)

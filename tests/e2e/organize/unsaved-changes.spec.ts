@@ -1,8 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { openWithoutScriptsYet, test } from '#tests/e2e/support/browser'
-import { aMeeting, siteDatabase } from '#tests/support/database/dump'
-import { rowsOf } from '#tests/support/database/rows'
+import { aMeeting, query } from '#tests/support/database/dump'
 import { signInAs } from '#tests/support/sites/site'
 
 const save = (tab: Page) => tab.getByRole('button', { name: 'Save', exact: true }).click()
@@ -98,6 +97,6 @@ test('two organizers who change different fields of an event both keep their cha
   await expect(page.locator('[aria-invalid="true"]')).toHaveCount(0)
   await save(page)
   await expect(page.getByRole('heading', { name: 'Mine', level: 1 })).toBeVisible()
-  const saved = await rowsOf(await siteDatabase(), 'SELECT "timeZone", "capacity" FROM "Event" WHERE "id" = $1', [id])
+  const saved = await query('SELECT "timeZone", "capacity" FROM "Event" WHERE "id" = $1', id)
   expect(saved).toEqual([{ timeZone: 'Europe/Lisbon', capacity: 17 }])
 })

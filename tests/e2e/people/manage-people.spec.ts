@@ -2,11 +2,12 @@ import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
-import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
-import { aSubscriber, insertRows, query, uniqueTitle } from '#tests/support/sites/event-scenes'
+import { findings, phone } from '#tests/e2e/support/screen'
+import { insertRows, query } from '#tests/support/database/dump'
+import { aSubscriber, uniqueTitle } from '#tests/support/sites/event-scenes'
 import { freshAddress, signInAs, signInByMail } from '#tests/support/sites/site'
 
-test.use({ viewport: { width: 390, height: 664 } })
+test.use({ viewport: phone })
 
 test.beforeEach(({ page }) => signInAs(page, 'organizer'))
 
@@ -28,7 +29,7 @@ test('the panel that adds an organizer fits a phone, and is accessible', async (
   await page.goto(paths.organizePeople({ q: name, open: 'organizer' }))
   await page.getByLabel('Their email').fill(email)
 
-  expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+  expect(await findings(page)).toEqual([])
 })
 
 test('an organizer who wants to delete their account is led straight to the choice of a successor', async ({

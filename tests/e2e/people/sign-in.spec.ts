@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
+import { codeIn } from '#tests/support/browser/guest'
 import { awaitMail, freshAddress } from '#tests/support/sites/site'
 
 test('a new person signs in by code, enters a name, and signs out everywhere', async ({ page, request }) => {
@@ -9,7 +10,7 @@ test('a new person signs in by code, enters a name, and signs out everywhere', a
   await page.getByLabel('Email').fill(email)
   await page.getByRole('button', { name: 'Email me a link' }).click()
   const mail = await awaitMail(request, email, /Sign in/)
-  const code = /^\s*(\d{6})\s*$/m.exec(mail.text)?.[1] ?? ''
+  const code = codeIn(mail)
   const wrong = code === '000000' ? '000001' : '000000'
 
   await page.getByLabel('Code').fill(wrong)

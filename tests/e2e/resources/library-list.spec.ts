@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
+import { phone } from '#tests/e2e/support/screen'
 import { addTalks, freshTag, removeTagged } from '#tests/support/sites/library'
 import { signInAs } from '#tests/support/sites/site'
 
@@ -20,7 +21,7 @@ test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false })
 
   test('on a phone, the menus have a button, and its results are on the first screen', async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 664 })
+    await page.setViewportSize(phone)
     await page.goto('/resources')
     await page.getByLabel('Type').selectOption('Papers')
     await page.getByRole('button', { name: 'Apply' }).click()

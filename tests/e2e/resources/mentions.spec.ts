@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
-import { axeFindings, sidewaysFindings } from '#tests/support/browser/looks'
+import { findings } from '#tests/e2e/support/screen'
 import { aMeeting, cancelMeeting, siteDatabase } from '#tests/support/database/dump'
 import { insertion, rowsOf } from '#tests/support/database/rows'
 import { signInByApi } from '#tests/support/sites/site'
@@ -44,7 +44,7 @@ test('on a phone, a paper leads to its discussion, and from there onto the next 
     await page.goto('/resources/item/slow-queues')
     await expect(page.locator('#mentions')).toContainText('April 11, 2024')
     await expect(page.locator('#mentions')).toContainText('Someone recommended a paper.')
-    expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
+    expect(await findings(page)).toEqual([])
     await page.getByRole('link', { name: 'Queues that never drain' }).tap()
 
     await expect(page.getByRole('heading', { level: 1, name: 'Queues that never drain' })).toBeVisible()

@@ -16,6 +16,8 @@ import { signInAs } from '#tests/support/sites/site'
 import { openPage } from './crawl.ts'
 
 const wide = { width: 1440, height: 800 }
+/** A window of 1280 x 1024, zoomed to 400%. */
+const zoomed = { width: 320, height: 256 }
 
 test.describe.configure({ mode: 'parallel', timeout: 900_000 })
 test.use({ viewport: wide })
@@ -119,5 +121,9 @@ test('every page for an organizer passes all checks, and each in Organize links 
     helpLinks.add(help)
   }
   expect(helpLinks.size).toBeGreaterThan(25)
+
+  await page.setViewportSize(zoomed)
+  await openPage(page, { address: paths.organize(), live: false })
+  expect(await spacingFindings(page), 'the overview, zoomed').toEqual([])
   expect(complaints).toEqual([])
 })

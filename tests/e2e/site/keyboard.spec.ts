@@ -3,7 +3,7 @@ import { newId } from '#lib/ids'
 import { bottomBar } from '#tests/e2e/support/board-page'
 import { hydrated, test } from '#tests/e2e/support/browser'
 import { keyboard } from '#tests/e2e/support/keys'
-import { awaitConfirmLink, expectSeatSaved, guestWords } from '#tests/support/browser/guest'
+import { awaitConfirmLink, codeIn, expectSeatSaved, guestWords } from '#tests/support/browser/guest'
 import { contentFindings } from '#tests/support/browser/looks'
 import { aMeeting, shortenTimeboxes } from '#tests/support/database/dump'
 import { awaitMail, freshAddress, signInAs } from '#tests/support/sites/site'
@@ -60,7 +60,7 @@ test('a person signs in by code and signs out by keyboard', async ({ page }) => 
   await hands.write('Email', email)
   await hands.press('Enter')
   await page.waitForURL(/code/)
-  const code = /^\s*(\d{6})\s*$/m.exec((await awaitMail(page.request, email, /Sign in/)).text)?.[1] ?? ''
+  const code = codeIn(await awaitMail(page.request, email, /Sign in/))
   await hands.write('Code', code)
   await hands.press('Enter')
   await page.waitForURL(/sign-in\/link/)

@@ -9,6 +9,7 @@ import { live, type State, visit } from '#tests/pictures/state'
 import { boardStates, eventStates, linkStates } from '#tests/pictures/states'
 import { formStates } from '#tests/pictures/states-forms'
 import { organizeStates } from '#tests/pictures/states-organize'
+import type { Meeting } from '#tests/support/community/meeting'
 import type { Looker } from '#tests/support/sites/pages'
 import { toGreek } from '#tests/support/translation/greek-content'
 
@@ -119,11 +120,7 @@ async function showBoard(page: Page, slug: string): Promise<void> {
 }
 
 /** The dialogs of a board that is voting. */
-export async function dialogStates(
-  db: Client,
-  organizer: Page,
-  { id, slug }: { id: string; slug: string },
-): Promise<State[]> {
+export async function dialogStates(db: Client, organizer: Page, { id, slug }: Meeting): Promise<State[]> {
   // Share needs a join code, and the moderator log an entry.
   await db.query(`UPDATE "Board" SET "joinCode" = 'JKH7K3' WHERE "id" = $1`, [id])
   for (const command of [

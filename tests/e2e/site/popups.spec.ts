@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
+import { phone } from '#tests/e2e/support/screen'
 import { freshAddress, signInAs, signInByMail } from '#tests/support/sites/site'
 
 test('the account menu opens by keyboard, closes with Escape, and returns the focus', async ({ page }) => {
@@ -28,8 +29,6 @@ test('the account menu opens by keyboard, closes with Escape, and returns the fo
   await page.getByRole('menuitem', { name: 'Settings' }).click()
   await expect(page).toHaveURL('/settings')
 })
-
-const phone = { width: 390, height: 664 }
 
 test('the phone’s menu closes with Escape and with a press outside', async ({ page }) => {
   await page.setViewportSize(phone)

@@ -7,6 +7,7 @@ import { newId } from '#lib/ids'
 import { test } from '#tests/e2e/support/browser'
 import { readFrames } from '#tests/support/network/sse'
 import { OwnSite } from '#tests/support/sites/own-site'
+import { sendCommand } from '#tests/support/sites/requests'
 import { signInByApi } from '#tests/support/sites/site'
 
 let site: OwnSite
@@ -30,12 +31,7 @@ const commands = async (boardId: string, type: string) =>
 const endsAt = async (boardId: string) =>
   (await site.rows<{ at: Date | null }>('SELECT "timeboxEndsAt" AS at FROM "Board" WHERE id = $1', boardId))[0]?.at
 
-async function moderate(boardId: string, command: object): Promise<string> {
-  const id = newId()
-  const answer = await moderator.post(`/api/boards/${boardId}/commands`, { data: { id, ...command } })
-  expect(answer.status()).toBe(200)
-  return id
-}
+const moderate = (boardId: string, command: object) => sendCommand(moderator, boardId, command)
 
 /** Returns the id of the board's only topic, which has not started yet. */
 async function startDiscussion(boardId: string): Promise<string> {

@@ -1,6 +1,8 @@
-/** What a command needs to run. The commands share most modules, which take seconds to compile without the cache. */
+import { compileCacheFolder } from '#tests/support/compile-cache'
+
+/** What a command needs to run. */
 export const commandEnv = {
   NODE_ENV: 'test',
   PATH: process.env.PATH ?? '',
-  NODE_COMPILE_CACHE: 'tests/.results/compiled',
+  NODE_COMPILE_CACHE: compileCacheFolder,
 } as const

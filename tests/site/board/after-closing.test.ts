@@ -1,14 +1,16 @@
 import type { HTMLTextAreaElement } from 'happy-dom'
 import { expect, it } from 'vitest'
 import { newId } from '#lib/ids'
-import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
-import { anApiBoard, underwayNow } from '#tests/support/board/api-board'
+import { decide } from '#tests/site/support/notes-review'
+import { aPlainPage } from '#tests/site/support/plain-page'
+import { anApiBoard } from '#tests/support/board/api-board'
+import { inMinutes } from '#tests/support/community/meeting'
 
 /** An hour in which Ana, Bo and the organizer discussed Queues and then Clocks. The organizer hid Bo's takeaway. */
 async function aClosedBoard() {
   const organizer = await aPlainPage('organizer')
   const title = `Coffee after the hour ${newId().slice(0, 8)}`
-  const board = await anApiBoard(organizer.request, title, underwayNow())
+  const board = await anApiBoard(organizer.request, title, inMinutes(0))
   const ana = await board.join((await aPlainPage()).request, 'Ana')
   const bo = await board.join((await aPlainPage()).request, 'Bo')
   const clocksId = await ana.send({ type: 'propose', title: 'Clocks' })
@@ -35,11 +37,6 @@ async function aClosedBoard() {
   }
   await expect.poll(draft).toContain('Test the backups')
   return { organizer, board, title, clocksId, lineId, draft }
-}
-
-async function publish(review: PlainPage): Promise<void> {
-  review.check('Everyone on the web')
-  await review.press('Publish the notes')
 }
 
 it('ends the event on its page and in Organize, and counts who came', async () => {
@@ -88,7 +85,7 @@ it('doesn’t publish an edited draft until a sentence that was taken back is re
 
   // The review is open by now.
   await board.moderate({ type: 'remove-line', lineId })
-  await publish(organizer)
+  await decide(organizer, 'Everyone on the web')
   expect(organizer.text()).toContain('Nothing was published or shared just now: these notes have')
   expect(organizer.text()).toMatch(/Hidden or taken back on the board:\W*Bound every queue/)
   await visitor.goto(`/notes/${board.slug}`)
@@ -97,7 +94,7 @@ it('doesn’t publish an edited draft until a sentence that was taken back is re
   await organizer.press('Remove from the notes')
   expect(organizer.text()).toContain('Removed from the notes.')
   expect(await draft()).not.toContain('Bound every queue')
-  await publish(organizer)
+  await decide(organizer, 'Everyone on the web')
   expect(organizer.text()).toContain('Published. Everyone can read them now.')
 
   await visitor.reload()

@@ -1,7 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { aPlainPage } from '#tests/site/support/plain-page'
-import { anApiBoard, underwayNow } from '#tests/support/board/api-board'
+import { anApiBoard } from '#tests/support/board/api-board'
 import { awaitSeatMail, saveSeat } from '#tests/support/browser/guest'
+import { inMinutes } from '#tests/support/community/meeting'
 import { postponeMeeting } from '#tests/support/database/dump'
 import { freshAddress, linkTo, signInByMail } from '#tests/support/sites/site'
 
@@ -9,7 +10,7 @@ import { freshAddress, linkTo, signInByMail } from '#tests/support/sites/site'
 async function aSeatWithVote() {
   const organizer = await aPlainPage('organizer')
   const board = await anApiBoard(organizer.request, 'At a table', {
-    ...underwayNow(),
+    ...inMinutes(0),
     mode: 'in-person',
     place: 'Back room',
   })

@@ -3,7 +3,8 @@ import { aPlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
 import { awaitConfirmLink, guestWords } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
-import { editMeeting, post } from '#tests/support/sites/event-scenes'
+import { editMeeting } from '#tests/support/sites/event-scenes'
+import { post } from '#tests/support/sites/requests'
 import { awaitMail, freshAddress } from '#tests/support/sites/site'
 
 /** An event that approves its guests. Each of these has asked for a seat, with a topic and a vegan lunch. */

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
 import { paths } from '#lib/paths'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
-import { aMeeting } from '#tests/support/database/dump'
-import { aGuest, anInvitedPerson, insertRows, type Meeting, query } from '#tests/support/sites/event-scenes'
+import type { Meeting } from '#tests/support/community/meeting'
+import { aMeeting, insertRows, query } from '#tests/support/database/dump'
+import { aGuest, anInvitedPerson } from '#tests/support/sites/event-scenes'
 import { awaitMail } from '#tests/support/sites/site'
 
 /** Saves new times, which leads to the question whom to tell. */

@@ -1,13 +1,13 @@
-import type { HTMLInputElement } from 'happy-dom'
 import { readFileSync } from 'node:fs'
 import sharp from 'sharp'
 import { expect, it } from 'vitest'
 import { paths } from '#lib/paths'
 import { chosenFiles } from '#tests/site/support/form-request'
-import { hrefOf, isFolded, sourceOf } from '#tests/site/support/page-parts'
+import { hrefOf, isFolded } from '#tests/site/support/page-parts'
 import { aPlainPage } from '#tests/site/support/plain-page'
-import { aMeeting } from '#tests/support/database/dump'
-import { post, query, uniqueTitle } from '#tests/support/sites/event-scenes'
+import { aMeeting, query } from '#tests/support/database/dump'
+import { uniqueTitle } from '#tests/support/sites/event-scenes'
+import { post } from '#tests/support/sites/requests'
 
 async function aPhoto(background: string): Promise<File> {
   const picture = sharp({ create: { width: 900, height: 600, channels: 3, background } })
@@ -73,7 +73,7 @@ it('keeps a cover through a refusal, and shows a draft’s pictures only to orga
   page.select('Format', 'In person')
   page.fill('Place', '')
   // The form suggests the latest event's settings, which are any other test's.
-  page.find<HTMLInputElement>('[name=approves][type=checkbox]').checked = false
+  page.select('New RSVPs', 'Get a seat right away')
   page.upload('Cover optional', await aPhoto('#a04020'))
   page.fill('What the cover shows', 'People around a table')
   await page.press('Save draft')
@@ -146,7 +146,7 @@ it('gives an event a sponsor and a speaker despite a mistake, whom a copy keeps 
   await page.goto(`/events/${slug}`)
   expect(hrefOf(page, 'Acme & <Sons>')).toBe('https://example.org/acme')
 
-  const structured = /<script type="application\/ld\+json"[^>]*>(.*?)<\/script>/.exec(await sourceOf(page))?.[1]
+  const structured = /<script type="application\/ld\+json"[^>]*>(.*?)<\/script>/.exec(page.source)?.[1]
   const { contributor } = JSON.parse(structured ?? '')
   expect(contributor).toMatchObject([{ name: 'Acme & <Sons>', description: 'Buys the coffee' }, { name: '高橋 美咲' }])
   expect((await page.request.get(`${contributor[0].image}?size=mail`)).headers()['content-type']).toBe('image/png')

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { paths } from '#lib/paths'
 import { aMeetingIn } from '#tests/site/events/near-meeting'
-import { hrefOf, previewOf, sourceOf } from '#tests/site/support/page-parts'
+import { decide } from '#tests/site/support/notes-review'
+import { hrefOf, previewOf } from '#tests/site/support/page-parts'
 import { aPlainPage } from '#tests/site/support/plain-page'
 import { aGuest } from '#tests/support/sites/event-scenes'
 import { awaitMail, linkTo } from '#tests/support/sites/site'
@@ -16,8 +17,7 @@ async function publishedNotes() {
   await page.press('Start the notes')
   page.fill('Notes', '## Clocks\n\n- They drift.')
   await page.press('Save draft')
-  page.check('Everyone on the web')
-  await page.press('Publish the notes')
+  await decide(page, 'Everyone on the web')
   return { page, event, email }
 }
 
@@ -43,7 +43,7 @@ it('leads a guest from the thank-you to a rating, a comment that only organizers
   page.fill('Anything to add?', 'More cake.')
   await page.press('Save comment')
   expect(page.text()).toContain('Your comment is saved.')
-  expect(await sourceOf(page)).not.toContain('More cake.')
+  expect(page.source).not.toContain('More cake.')
 
   // The field is blank now, and saving it must keep the comment.
   await page.press('Save comment')

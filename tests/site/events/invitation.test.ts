@@ -1,22 +1,21 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { paths } from '#lib/paths'
 import { aMeetingIn } from '#tests/site/events/near-meeting'
-import { hrefOf, isFolded, previewOf, sourceOf } from '#tests/site/support/page-parts'
+import { hrefOf, isFolded, previewOf } from '#tests/site/support/page-parts'
 import { aPlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
 import { guestWords } from '#tests/support/browser/guest'
-import { aMeeting, postponeMeeting } from '#tests/support/database/dump'
+import { inMinutes } from '#tests/support/community/meeting'
+import { aMeeting, postponeMeeting, query } from '#tests/support/database/dump'
 import {
   anInvitedPerson,
   aSubscriber,
   changeMeeting,
-  inMinutes,
   invite,
-  post,
   propose,
-  query,
   uniqueTitle,
 } from '#tests/support/sites/event-scenes'
+import { post } from '#tests/support/sites/requests'
 import { awaitMail, linkTo, readEvent } from '#tests/support/sites/site'
 
 const inPerson = { mode: 'in-person', place: 'Back room', plusOnes: 1 }
@@ -86,7 +85,7 @@ describe('an invited person', () => {
     expect(page.text('main')).toContain(guestWords.seatSaved)
     expect(page.text('main')).toContain('You have 2 seats: yours, and one for your guest.')
     expect(hrefOf(page, 'Add to calendar')).toBe(`/events/${event.slug}/calendar.ics`)
-    expect(await sourceOf(page)).not.toMatch(/\/rsvp\/[\da-f]{8}|QR code/)
+    expect(page.source).not.toMatch(/\/rsvp\/[\da-f]{8}|QR code/)
     expect((await page.request.storageState()).cookies.filter(({ name }) => name.endsWith('session'))).toEqual([])
     expect(page.findAll('main :is(a, button)', /^Propose/)).toHaveLength(1)
 
@@ -126,7 +125,7 @@ describe('an invited person', () => {
     await page.goto(`/events/${event.slug}`)
     expect(page.text('#rsvp h2')).toBe('You’re going')
     expect(page.text('#rsvp')).toContain('You RSVP’d as Ana.')
-    expect(await sourceOf(page)).not.toMatch(new RegExp(`/(?:rsvp|invitation)/[\\da-f]{8}|${email}`))
+    expect(page.source).not.toMatch(new RegExp(`/(?:rsvp|invitation)/[\\da-f]{8}|${email}`))
     expect(await (await fetch(page.url)).text()).not.toContain('You RSVP’d as')
 
     await page.press('Email me the link', page.find('details', 'Can’t find the email?'))
@@ -148,7 +147,7 @@ describe('an invited person', () => {
     await changeMeeting(event.id, { mode: 'online', joinUrl: 'https://example.org/room', ...inMinutes(0) })
     const expectBoardOnly = async () => {
       expect(hrefOf(page, 'Open the board')).toMatch(/\/board$/)
-      expect(await sourceOf(page)).not.toMatch(/example\.org\/room|\/api\/join\//)
+      expect(page.source).not.toMatch(/example\.org\/room|\/api\/join\//)
     }
 
     await page.goto(link)

@@ -1,22 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#lib/ids'
 import { aMeetingIn } from '#tests/site/events/near-meeting'
-import { textOf } from '#tests/site/support/html'
 import { hrefOf } from '#tests/site/support/page-parts'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
 import { awaitConfirmLink, guestWords } from '#tests/support/browser/guest'
-import { aMeeting } from '#tests/support/database/dump'
-import {
-  aGuest,
-  changeMeeting,
-  inMinutes,
-  type Meeting,
-  personalLinksOf,
-  post,
-  proposeAsGuest,
-  query,
-} from '#tests/support/sites/event-scenes'
+import { inMinutes, type Meeting } from '#tests/support/community/meeting'
+import { aMeeting, query } from '#tests/support/database/dump'
+import { textOf } from '#tests/support/html'
+import { aGuest, changeMeeting, personalLinksOf, proposeAsGuest } from '#tests/support/sites/event-scenes'
+import { post } from '#tests/support/sites/requests'
 import { freshAddress } from '#tests/support/sites/site'
 
 const joinUrl = 'https://example.org/room'

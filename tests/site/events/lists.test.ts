@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { textOf } from '#tests/site/support/html'
 import { hrefOf } from '#tests/site/support/page-parts'
 import { aPlainPage } from '#tests/site/support/plain-page'
+import { textOf } from '#tests/support/html'
 
 it.each(['/events', '/'])('has later dates and past events on %s', async (address) => {
   const page = await aPlainPage()

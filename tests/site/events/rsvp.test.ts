@@ -1,8 +1,7 @@
 import ICAL from 'ical.js'
 import { expect, it } from 'vitest'
 import { aMeetingIn } from '#tests/site/events/near-meeting'
-import { textOf } from '#tests/site/support/html'
-import { isFolded } from '#tests/site/support/page-parts'
+import { isFolded, previewOf } from '#tests/site/support/page-parts'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import {
   actByLink,
@@ -13,8 +12,10 @@ import {
   guestWords,
   saveSeat,
 } from '#tests/support/browser/guest'
-import { aMeeting } from '#tests/support/database/dump'
-import { type Meeting, post, query } from '#tests/support/sites/event-scenes'
+import type { Meeting } from '#tests/support/community/meeting'
+import { aMeeting, query } from '#tests/support/database/dump'
+import { textOf } from '#tests/support/html'
+import { post } from '#tests/support/sites/requests'
 import { awaitMail, freshAddress, linkTo, readEvent } from '#tests/support/sites/site'
 
 /** Sends the form on an event's page. */
@@ -71,6 +72,24 @@ it('saves the seat and its topic with the code, and sends a calendar entry', asy
   expect(calendar.getFirstPropertyValue('method')).toBe('REQUEST')
   expect(entry?.getFirstPropertyValue('uid')).toBe(`${event.id}@127.0.0.1`)
   expect(entry?.getAllProperties('attendee')).toHaveLength(1)
+})
+
+it('leads from the email in the local mailbox to the RSVP', async () => {
+  const [page, event, email] = [await aPlainPage(), await aMeeting('A seat by mailbox'), freshAddress('grace')]
+  const link = await saveSeat(page.request, event.slug, email)
+  // The mailbox opens with this newer email.
+  await awaitSeatMail(page.request, email)
+
+  await page.goto('/local/mail')
+  await page.follow(new RegExp(`^Confirm your RSVP.*${RegExp.escape(email)}`), page.find('ol', 'Emails'))
+  const [, href = ''] = /<a [^>]*href="([^"]+)"[^>]*>Review and confirm</.exec(previewOf(page)) ?? []
+  expect(href).toBe(link)
+  // With these, a link in the frame opens in the whole tab.
+  expect(previewOf(page)).toContain('<base target="_top">')
+  expect(page.find('iframe').getAttribute('sandbox')).toBe('allow-top-navigation-by-user-activation')
+
+  await page.goto(href)
+  expect(page.text()).toContain(guestWords.seatSaved)
 })
 
 it('returns a refused form with its values and the reason', async () => {

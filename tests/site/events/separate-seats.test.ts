@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { textNamedBy } from '#tests/site/support/html'
 import { hrefOf } from '#tests/site/support/page-parts'
 import { aPlainPage } from '#tests/site/support/plain-page'
 import { awaitConfirmLink, awaitSeatMail, guestWords } from '#tests/support/browser/guest'
+import { textNamedBy } from '#tests/support/html'
 import { uniqueTitle } from '#tests/support/sites/event-scenes'
 import { awaitMail, freshAddress } from '#tests/support/sites/site'
 

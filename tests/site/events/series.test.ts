@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { paths } from '#lib/paths'
-import { textOf } from '#tests/site/support/html'
 import { flip, hrefOf, isFolded, isOn } from '#tests/site/support/page-parts'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import { guestWords } from '#tests/support/browser/guest'
+import { textOf } from '#tests/support/html'
 import { aGuest, aSeries, uniqueTitle } from '#tests/support/sites/event-scenes'
 import { freshAddress, readEvent, signInByMail } from '#tests/support/sites/site'
 

@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest'
 import { newId } from '#lib/ids'
-import { flip, isOn, sourceOf } from '#tests/site/support/page-parts'
+import { flip, isOn } from '#tests/site/support/page-parts'
 import { aPlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
 import { awaitConfirmLink, guestWords } from '#tests/support/browser/guest'
-import { aMeeting } from '#tests/support/database/dump'
-import { anEveningWithGuests, insertRows, post } from '#tests/support/sites/event-scenes'
+import { aMeeting, insertRows } from '#tests/support/database/dump'
+import { anEveningWithGuests } from '#tests/support/sites/event-scenes'
+import { post } from '#tests/support/sites/requests'
 import { freshAddress, signInByMail } from '#tests/support/sites/site'
 
 it('gives an avatar only to guests who agreed', async () => {
@@ -15,7 +16,7 @@ it('gives an avatar only to guests who agreed', async () => {
 
   const counts = ['AR', 'KM', 'BQ'].map((initials) => page.findAll(`[data-initials="${initials}"]`).length)
   expect(counts).toEqual([1, 1, 0])
-  expect(await sourceOf(page)).not.toContain('Bo Quill')
+  expect(page.source).not.toContain('Bo Quill')
 })
 
 it('gives no one an avatar under the Chatham House Rule', async () => {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
+import { codeIn } from '#tests/support/browser/guest'
 import { awaitMail, freshAddress, linkTo, signInByMail } from '#tests/support/sites/site'
 
 async function askForLink(page: PlainPage, email: string): Promise<void> {
@@ -46,7 +47,7 @@ it('signs a known person in by code, after a wrong one', async () => {
   await askForLink(page, email)
   const newest = () => awaitMail(page.request, email, /Sign in/)
   await expect.poll(async () => (await newest()).id).not.toBe(earlier.id)
-  const code = /^\s*(\d{6})\s*$/m.exec((await newest()).text)?.[1] ?? ''
+  const code = codeIn(await newest())
 
   page.fill('Code', code === '000000' ? '000001' : '000000')
   await page.press('Sign in')

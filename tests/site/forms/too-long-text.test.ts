@@ -1,9 +1,9 @@
 import type { Element, HTMLInputElement } from 'happy-dom'
 import { expect, it } from 'vitest'
-import { textNamedBy } from '#tests/site/support/html'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
-import { guestWords } from '#tests/support/browser/guest'
+import { codeIn, guestWords } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
+import { textNamedBy } from '#tests/support/html'
 import { awaitMail, freshAddress } from '#tests/support/sites/site'
 
 const pasted = 'A long chat. '.repeat(400).trim()
@@ -37,7 +37,7 @@ it('gives a new person who signs in by code a long name back whole', async () =>
   await page.goto('/sign-in')
   page.fill('Email', email)
   await page.press('Email me a link')
-  page.fill('Code', /^\s*(\d{6})\s*$/m.exec((await awaitMail(page.request, email, /Sign in/)).text)?.[1] ?? '')
+  page.fill('Code', codeIn(await awaitMail(page.request, email, /Sign in/)))
   await page.press('Sign in')
 
   page.fill('Your name', pasted)

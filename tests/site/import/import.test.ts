@@ -5,7 +5,7 @@ import { hrefOf } from '#tests/site/support/page-parts'
 import { aPlainPage } from '#tests/site/support/plain-page'
 import { awaitSeatMail, guestWords } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
-import { post } from '#tests/support/sites/event-scenes'
+import { post } from '#tests/support/sites/requests'
 import { awaitMail, freshAddress, linkTo } from '#tests/support/sites/site'
 
 // The import's own form needs scripts. These are the pages before and after it.

@@ -1,10 +1,10 @@
 import sharp from 'sharp'
 import { expect, it } from 'vitest'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
-import { textOf } from '#tests/site/support/html'
+import { decide } from '#tests/site/support/notes-review'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
-import { siteDatabase } from '#tests/support/database/dump'
-import { rowsOf } from '#tests/support/database/rows'
+import { query } from '#tests/support/database/dump'
+import { textOf } from '#tests/support/html'
 import { aDraftToEdit, publishedNotes, type SiteNotes, signInAsNoteTaker } from '#tests/support/sites/notes'
 
 const typed = (page: PlainPage) => page.field('Notes').value.replaceAll('\r\n', '\n')
@@ -33,7 +33,7 @@ async function autosave({ id }: SiteNotes, markdown: string): Promise<void> {
   const insert = `INSERT INTO "TextVersion" ("id", "formId", "notesId", "revision", "authorId", "markdown")
     SELECT gen_random_uuid(), gen_random_uuid(), $1::uuid, "revision", "authorId", $2::text FROM "TextVersion"
     WHERE "notesId" = $1::uuid ORDER BY "revision" DESC LIMIT 1`
-  await rowsOf(await siteDatabase(), insert, [id, markdown])
+  await query(insert, id, markdown)
 }
 
 it('publishes nothing with “Save draft” after someone else has published, and keeps the changes of both', async () => {
@@ -55,7 +55,8 @@ it('publishes nothing with “Save draft” after someone else has published, an
   expect(page.field('People who came').value).toBe('14')
   expect(page.findAll('[aria-invalid="true"]')).toHaveLength(0)
   await reader.goto(notes.address)
-  expect(reader.text('article')).not.toContain('Not for everyone')
+  expect(reader.text('article')).toContain('Uno')
+  expect(reader.source).not.toContain('Not for everyone')
 
   await page.press('Save')
   expect(page.text()).not.toContain('Someone else just')
@@ -149,8 +150,7 @@ it('shows the recording and the attendance to readers, and offers a recap', asyn
   await page.press('Save draft')
   expect(page.findAll('a', 'Watch the recording')).toHaveLength(1)
 
-  page.check('Everyone on the web')
-  await page.press('Publish the notes')
+  await decide(page, 'Everyone on the web')
   await page.follow('Post a recap on LinkedIn')
   const post = new RegExp(`the 14 people[^]*• Clocks[^]*${notes.address}\n\nNext up: .+, on `)
   expect(page.field('Text of the post').value).toMatch(post)
@@ -208,6 +208,7 @@ it('opens autosaved text in the editor, never for readers, until it is discarded
 
   await reader.goto(notes.address)
   expect(reader.text('article')).toBe('In the open air')
+  expect(reader.source).not.toContain('Half a thought')
   await page.goto(notes.review)
   expect(typed(page)).toBe('Half a thought')
 

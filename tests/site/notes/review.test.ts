@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { newId } from '#lib/ids'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
-import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
+import { decide } from '#tests/site/support/notes-review'
+import { aPlainPage } from '#tests/site/support/plain-page'
 import { aDraftToReview } from '#tests/support/sites/notes'
 
 const text = '## Clocks\n\n- They drift <b>& stall</b>\n\nTakeaway: Use two.'
@@ -18,11 +19,6 @@ async function openReview(markdown = text, inSeries?: string) {
 
   await page.goto(notes.review)
   return { page, notes }
-}
-
-function decide(page: PlainPage, readers: string): Promise<void> {
-  page.check(readers)
-  return page.press('Publish or share')
 }
 
 it('opens empty notes in the editor, and saving leads to their review', async () => {
@@ -70,7 +66,6 @@ it('shows the link and the emails of shared notes, which can be published and un
 
   await page.confirm('Unpublish')
   expect(page.text()).toContain('Unpublished. ')
-  expect(page.findAll('button', 'Publish or share')).toHaveLength(1)
   expect((await reader.request.get(notes.address)).status()).toBe(404)
 })
 

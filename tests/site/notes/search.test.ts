@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { textOf } from '#tests/site/support/html'
 import { aPlainPage } from '#tests/site/support/plain-page'
+import { textOf } from '#tests/support/html'
 
 it('searches what was discussed from the list of notes', async () => {
   const page = await aPlainPage()

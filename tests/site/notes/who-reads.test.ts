@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { dayMs, hourMs } from '#lib/time/lengths'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
+import { decide } from '#tests/site/support/notes-review'
 import { aPlainPage } from '#tests/site/support/plain-page'
 import { aMeeting } from '#tests/support/database/dump'
 import { aBoardThatNamesBen, aPrivateBoard } from '#tests/support/sites/notes'
@@ -21,8 +22,7 @@ async function reviewWithoutBen() {
 
 it('shares edited notes by a link, which Stop sharing ends', async () => {
   const { page, outsider, source, notes, board } = await reviewWithoutBen()
-  page.check('Only people with the link')
-  await page.press('Share the notes')
+  await decide(page, 'Only people with the link')
   const link = page.field('Link to these notes').value
 
   await outsider.goto(link)
@@ -47,8 +47,7 @@ it('publishes edited notes for everyone, and keeps the board’s for those who t
   expect(hidesBoardNotes.checked).toBe(true)
   expect(hidesBoardNotes.closest('details:not([open])')).not.toBeNull()
 
-  page.check('Everyone on the web')
-  await page.press('Publish the notes')
+  await decide(page, 'Everyone on the web')
   expect(page.text()).toContain('Published. Everyone can read them now.')
 
   for (const address of [board, notes.address, `/api/boards/${notes.id}`, `/api/boards/${notes.id}/export?format=md`])

@@ -2,10 +2,9 @@ import type { HTMLInputElement } from 'happy-dom'
 import { expect, it } from 'vitest'
 import { newId } from '#lib/ids'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
-import { textOf } from '#tests/site/support/html'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
-import { aMeeting, siteDatabase } from '#tests/support/database/dump'
-import { insertion, rowsOf } from '#tests/support/database/rows'
+import { aMeeting, insertRows, query } from '#tests/support/database/dump'
+import { textOf } from '#tests/support/html'
 import { freshAddress } from '#tests/support/sites/site'
 
 const text = { markdown: '', tree: JSON.stringify({ type: 'root', children: [] }) }
@@ -56,12 +55,11 @@ it.each(forms)('refuses a stale save of $field in $table, and shows both version
   const { table, field, button, row, path } = form
   const isNotes = table === 'Notes'
   const [key, id] = isNotes ? ['eventId', (await aMeeting('Shared notes')).id] : ['id', newId()]
-  const database = await siteDatabase()
-  await rowsOf(database, ...insertion(table, row(id)))
+  await insertRows([table, row(id)])
   deleteAfterTest(isNotes ? 'Event' : table, id)
 
   const select = `SELECT "${field}" FROM "${table}" WHERE "${key}" = $1`
-  const stored = async () => JSON.stringify(await rowsOf(database, select, [id]))
+  const stored = async () => JSON.stringify(await query(select, id))
   const formOf = (tab: PlainPage) => tab.find(`form:has([value="${id}"]):has([name="${field}"])`)
   const input = (tab: PlainPage) => tab.find<HTMLInputElement>(`[name="${field}"]`, undefined, formOf(tab))
   const save = (tab: PlainPage) => tab.press(button, formOf(tab))

@@ -1,11 +1,10 @@
 import { expect, it } from 'vitest'
 import { newId } from '#lib/ids'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
-import { textOf } from '#tests/site/support/html'
 import { aPlainPage } from '#tests/site/support/plain-page'
 import { saveSeat } from '#tests/support/browser/guest'
-import { aMeeting, siteDatabase } from '#tests/support/database/dump'
-import { insertion, rowsOf } from '#tests/support/database/rows'
+import { aMeeting, insertRows, query } from '#tests/support/database/dump'
+import { textOf } from '#tests/support/html'
 import { awaitMail, freshAddress, linkTo } from '#tests/support/sites/site'
 
 it('lets a speaker correct an offer after a refusal, and confirm it by email', async () => {
@@ -57,12 +56,12 @@ it('lets an organizer answer an offer, which the audit log records', async () =>
 })
 
 it('tries a waiting email at once', async () => {
-  const [database, mailId, recipient] = [await siteDatabase(), newId(), freshAddress('refused')]
+  const [mailId, recipient] = [newId(), freshAddress('refused')]
   const refused = { id: mailId, kind: 'farewell', recipient, payload: {}, lastError: 'Wrong password.' }
-  await rowsOf(database, ...insertion('OutgoingMail', refused))
+  await insertRows(['OutgoingMail', refused])
   const job = `SELECT graphile_worker.add_job('send-mail', $1::json, job_key := $2, run_at := now() + interval '1 hour')`
-  await rowsOf(database, job, [JSON.stringify({ mailId }), mailId])
-  await rowsOf(database, 'UPDATE graphile_worker._private_jobs SET attempts = 8 WHERE key = $1', [mailId])
+  await query(job, JSON.stringify({ mailId }), mailId)
+  await query('UPDATE graphile_worker._private_jobs SET attempts = 8 WHERE key = $1', mailId)
 
   const page = await aPlainPage('organizer')
   await page.goto('/organize/mail')
@@ -73,7 +72,7 @@ it('tries a waiting email at once', async () => {
 
 it('says where a test email went, and what to check', async () => {
   // Other files may have used up the three test emails of this hour.
-  await rowsOf(await siteDatabase(), `DELETE FROM "OutgoingMail" WHERE "kind" = 'test'`)
+  await query(`DELETE FROM "OutgoingMail" WHERE "kind" = 'test'`)
   const page = await aPlainPage('organizer')
   await page.goto('/organize/mail')
   await page.press('Send a test email')

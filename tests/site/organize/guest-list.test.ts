@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
-import { textOf } from '#tests/site/support/html'
 import { aPlainPage } from '#tests/site/support/plain-page'
 import { awaitSeatMail } from '#tests/support/browser/guest'
 import { aMeeting } from '#tests/support/database/dump'
+import { textOf } from '#tests/support/html'
 import { awaitMail, freshAddress, linkTo } from '#tests/support/sites/site'
 
 /** An organizer's page, and an event whose pages `open` opens. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
-import { textOf } from '#tests/site/support/html'
 import { aPlainPage } from '#tests/site/support/plain-page'
+import { textOf } from '#tests/support/html'
 import { twoTopicsLeftOver } from '#tests/support/sites/left-over-topics'
 
 it('leads with the next event and one main button', async () => {

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
-import { textOf } from '#tests/site/support/html'
 import { flip, isFolded } from '#tests/site/support/page-parts'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
-import { post } from '#tests/support/sites/event-scenes'
+import { codeIn } from '#tests/support/browser/guest'
+import { textOf } from '#tests/support/html'
+import { post } from '#tests/support/sites/requests'
 import { awaitMail, freshAddress, linkTo, mailsTo, signInByMail } from '#tests/support/sites/site'
 
 /** Someone new has opened their settings. */
@@ -133,7 +134,7 @@ it('signs someone new in by the code, and returns to the page that they asked fo
   page.fill('Email', email)
   await page.press('Email me a link')
 
-  page.fill('Code', /^\s*(\d{6})\s*$/m.exec((await awaitMail(page.request, email, /Sign in/)).text)?.[1] ?? '')
+  page.fill('Code', codeIn(await awaitMail(page.request, email, /Sign in/)))
   await page.press('Sign in')
   page.fill('Your name', 'Ada')
   await page.press('Sign in')

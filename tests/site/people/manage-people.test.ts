@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { paths } from '#lib/paths'
 import { aPlainPage } from '#tests/site/support/plain-page'
-import { aSubscriber, query, uniqueTitle } from '#tests/support/sites/event-scenes'
+import { query } from '#tests/support/database/dump'
+import { aSubscriber, uniqueTitle } from '#tests/support/sites/event-scenes'
 import { awaitMail, freshAddress, signInByMail } from '#tests/support/sites/site'
 
 it('lets an organizer add someone and remove them, after which only someone else can be asked', async () => {

@@ -2,17 +2,14 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { paths } from '#lib/paths'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
-import { siteDatabase } from '#tests/support/database/dump'
-import { rowsOf } from '#tests/support/database/rows'
+import { query } from '#tests/support/database/dump'
 import { ask } from '#tests/support/roles/ask'
 import { freshAddress, mailsTo } from '#tests/support/sites/site'
 
 // The forms of a site for members only. Closes the shared site while it runs.
 
-const rows = async (text: string, ...values: unknown[]) => rowsOf(await siteDatabase(), text, values)
-
 async function setAccess(access: 'members' | 'public'): Promise<void> {
-  await rows('UPDATE "Site" SET access = $1', access)
+  await query('UPDATE "Site" SET access = $1', access)
 
   // `expect.poll` works only inside a test.
   const outcome = access === 'public' ? '200' : 'members-only'
@@ -41,7 +38,7 @@ describe('the sign-in', () => {
 
     expect(page.text()).toContain('Check your email')
     const dropped = 'SELECT 1 FROM "OutgoingMail" WHERE recipient = $1 AND "droppedAt" IS NOT NULL'
-    await expect.poll(() => rows(dropped, email)).toHaveLength(1)
+    await expect.poll(() => query(dropped, email)).toHaveLength(1)
     expect(await mailsTo(page.request, email)).toEqual([])
   })
 
@@ -118,7 +115,7 @@ describe('an organizer', () => {
     await page.confirm('Block this person')
 
     expect(page.text()).toContain('Unblock this person')
-    expect(await rows('SELECT 1 FROM "Person" WHERE email = $1 AND "removedAt" IS NOT NULL', email)).toHaveLength(1)
+    expect(await query('SELECT 1 FROM "Person" WHERE email = $1 AND "removedAt" IS NOT NULL', email)).toHaveLength(1)
     await page.goto(paths.organizePeople({ q: email }))
     expect(page.text('tbody tr', email)).toContain('Blocked')
   })

@@ -1,15 +1,9 @@
 import { expect, it } from 'vitest'
 import { aPlainPage } from '#tests/site/support/plain-page'
 import { aMeeting } from '#tests/support/database/dump'
-import { aSubscriber, post } from '#tests/support/sites/event-scenes'
-import { awaitMail, freshAddress, linkTo, type SentMail } from '#tests/support/sites/site'
-
-/** Invites the subscribers to a new event, and returns the email to this one. */
-async function invitationTo(email: string): Promise<SentMail> {
-  const [{ request }, { id }] = [await aPlainPage('organizer'), await aMeeting('News')]
-  await post(request, `/api/organize/events/${id}/announcement`, { action: 'send' })
-  return awaitMail(request, email, /invited: News/)
-}
+import { aSubscriber, invitationTo } from '#tests/support/sites/event-scenes'
+import { post } from '#tests/support/sites/requests'
+import { awaitMail, freshAddress, linkTo } from '#tests/support/sites/site'
 
 it('lets someone subscribe in the footer after a mistake, hear of the next event, leave, and undo that', async () => {
   const [page, email] = [await aPlainPage(), freshAddress('reader')]
@@ -27,7 +21,8 @@ it('lets someone subscribe in the footer after a mistake, hear of the next event
   await page.press('Confirm')
   expect(page.text()).toContain('You’re on the list.')
 
-  const leave = linkTo(await invitationTo(email), '/unsubscribe/')
+  const organizer = await aPlainPage('organizer')
+  const leave = linkTo(await invitationTo(organizer.request, await aMeeting('News'), email), '/unsubscribe/')
   // A link scanner opens it first.
   expect((await fetch(leave)).status).toBe(200)
   await page.goto(leave)
@@ -40,7 +35,8 @@ it('lets someone subscribe in the footer after a mistake, hear of the next event
 
 it('lets a mail program unsubscribe with one request, without cookies or redirect, in either form', async () => {
   const { request } = await aPlainPage()
-  const mail = await invitationTo(await aSubscriber('Cy'))
+  const organizer = await aPlainPage('organizer')
+  const mail = await invitationTo(organizer.request, await aMeeting('News'), await aSubscriber('Cy'))
   const address = /^<(\S+)>$/.exec(mail.headers['List-Unsubscribe'] ?? '')?.[1] ?? ''
   const leave = linkTo(mail, '/unsubscribe/')
   const shown = async () => (await request.get(leave)).text()

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { aMeetingIn } from '#tests/site/events/near-meeting'
-import { textOf } from '#tests/site/support/html'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
+import { textOf } from '#tests/support/html'
 import { aTalkOffer, uniqueTitle } from '#tests/support/sites/event-scenes'
 import { awaitMail, freshAddress, linkTo, signInByMail } from '#tests/support/sites/site'
 

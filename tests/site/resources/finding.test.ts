@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { textOf } from '#tests/site/support/html'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
+import { textOf } from '#tests/support/html'
 
 const titles = (page: PlainPage) => page.findAll('main h3').map(textOf)
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
-import { textOf } from '#tests/site/support/html'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
+import { textOf } from '#tests/support/html'
 
 const [title, address] = ['Clocks that disagree', '/resources/clocks-that-disagree']
 const question = 'Whose clock do we believe?'

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { deleteAfterTest } from '#tests/site/support/delete-after-test'
-import { textOf } from '#tests/site/support/html'
 import { aPlainPage, type PlainPage } from '#tests/site/support/plain-page'
 import { siteUrl } from '#tests/site/support/shared-site'
+import { textOf } from '#tests/support/html'
 import { addTalks, aResource, freshTag, removeResource, removeTagged } from '#tests/support/sites/library'
 
 const bar = (page: PlainPage) => page.find('.selection-bar')

@@ -14,9 +14,6 @@ export function hrefOf(page: PlainPage, name: string): string {
 /** The HTML of the email that the page previews. */
 export const previewOf = (page: PlainPage): string => page.find('iframe').getAttribute('srcdoc') ?? ''
 
-/** All that the server sends for the open page, including the data for its scripts. */
-export const sourceOf = async (page: PlainPage): Promise<string> => (await page.request.get(page.url)).text()
-
 /** Presses a switch, and returns whether it is on afterwards. */
 export async function flip(page: PlainPage, name: string): Promise<boolean> {
   await page.press(name)

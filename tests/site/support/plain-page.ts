@@ -1,9 +1,9 @@
 import { type APIRequestContext, request } from '@playwright/test'
 import { type Element, type HTMLButtonElement, type HTMLInputElement, type HTMLOptionElement, Window } from 'happy-dom'
 import { onTestFinished } from 'vitest'
+import { findAll, findOne, textNamedBy, textOf, type Words } from '#tests/support/html'
 import { signInByApi } from '#tests/support/sites/site'
 import { chosenFiles, type FormRequest, mendForms, requestOfPress } from './form-request.ts'
-import { findAll, findOne, textNamedBy, textOf, type Words } from './html.ts'
 import { siteUrl } from './shared-site.ts'
 
 const fields = 'input:not([type=hidden]), select, textarea'
@@ -27,7 +27,7 @@ export async function aPlainPage(role?: 'organizer' | 'member', baseURL = siteUr
 
 /**
  * A browser's tab without JavaScript, over HTTP: it reads pages, follows links and sends forms. Where a method takes `within`,
- * that is a part of the page from `find`.
+ * that is a part of the page from `find`. A server error throws, since its page would pass any check that words are absent.
  */
 export class PlainPage {
   /** Has the tab's cookies. */
@@ -35,6 +35,8 @@ export class PlainPage {
   url = ''
   status = 0
   headers: Record<string, string> = {}
+  /** All that the server sent for the open page, including the data for its scripts. */
+  source = ''
   readonly #window = new Window({ settings })
   #html = this.#window.document.documentElement as Element
 
@@ -127,9 +129,11 @@ export class PlainPage {
     this.url = answer.url()
     this.status = answer.status()
     this.headers = answer.headers()
+    this.source = await answer.text()
+    if (this.status >= 500) throw new Error(`${options.method} ${this.url} failed with the status ${this.status}.`)
 
     this.#window.happyDOM.setURL(this.url)
-    this.#html = new this.#window.DOMParser().parseFromString(await answer.text(), 'text/html').documentElement
+    this.#html = new this.#window.DOMParser().parseFromString(this.source, 'text/html').documentElement
     mendForms(this.#html)
   }
 }

@@ -15,9 +15,12 @@ export function readable(world: World): Record<string, Cells> {
   return Object.fromEntries(rows.map(({ at, cells }) => [at(world), cells]))
 }
 
-/** Whether an address answers the same whatever the community has written: the manual, a broken link, and the like. */
+/**
+ * Whether an address needs no search for a community's texts: the manual and the like, which have none, and links with a wrong
+ * token. The 404 page does depend on the community, so `/no/such/page` isn't among these, and stands for those links.
+ */
 export const isFixed = (address: string): boolean =>
-  /\/nonsense\b|^\/(?:help|practice|robots\.txt|api\/(?:openapi\.json|time))\b/.test(address)
+  /\/nonsense\b|^\/(?:help|robots\.txt|api\/(?:openapi\.json|time))\b/.test(address)
 
 /** The addresses of these worlds at which their texts could turn up. Leaves out the local mailbox, which has everyone's emails. */
 export function placesIn(...worlds: World[]): string[] {

@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto'
 import { type APIRequestContext, expect, type Locator, type Page } from '@playwright/test'
 import { awaitMail, linkTo, type SentMail } from '#tests/support/sites/site'
 
@@ -21,12 +20,16 @@ export const awaitConfirmMail = (request: APIRequestContext, email: string): Pro
 export const awaitConfirmLink = async (request: APIRequestContext, email: string): Promise<string> =>
   linkTo(await awaitConfirmMail(request, email), '/rsvp/')
 
-/** Waits for that email, and returns its code. */
-export async function awaitConfirmCode(request: APIRequestContext, email: string): Promise<string> {
-  const code = /^ {4}(\d{6})$/m.exec((await awaitConfirmMail(request, email)).text)?.[1]
-  if (!code) throw new Error(`The email to ${email} has no code.`)
+/** The six-digit code of a sign-in or RSVP email. */
+export function codeIn(mail: SentMail): string {
+  const code = /^ {4}(\d{6})$/m.exec(mail.text)?.[1]
+  if (!code) throw new Error(`The email to ${mail.to} has no code.`)
   return code
 }
+
+/** Waits for the email that asks to confirm an RSVP, and returns its code. */
+export const awaitConfirmCode = async (request: APIRequestContext, email: string): Promise<string> =>
+  codeIn(await awaitConfirmMail(request, email))
 
 /** Confirms on the page of an RSVP link. */
 export const confirmSeat = (page: Page): Promise<void> => page.getByRole('button', { name: guestWords.confirm }).click()
@@ -49,15 +52,6 @@ export async function addNameAs(page: Page, name: string, button: 'Vote' | 'Prop
   await dialog.getByLabel('Your name').fill(name)
   await dialog.getByRole('button', { name: button, exact: true }).click()
   await expect(dialog).toBeHidden()
-}
-
-/** Opens a board as a guest with all their votes. Before the event, its page asks for a name only with a vote or topic. */
-export async function openBoardAsGuest(page: Page, event: { id: string; slug: string }, name: string): Promise<void> {
-  const joined = await page.request.post(`/api/boards/${event.id}/participants`, { data: { id: randomUUID(), name } })
-  expect(joined.ok(), await joined.text()).toBe(true)
-
-  await page.goto(`/events/${event.slug}/board`)
-  await expect(page.locator('.connection.on')).toBeAttached()
 }
 
 /** RSVPs by email and confirms, which signs `request` in. Returns the link to the RSVP. */

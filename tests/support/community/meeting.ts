@@ -1,4 +1,8 @@
 import { newId } from '#lib/ids'
+import { hourMs, minuteMs } from '#lib/time/lengths'
+
+/** What the addresses of an event are made of. */
+export type Meeting = { id: string; slug: string }
 
 /** An event's row with defaults: published, online, upcoming, unlimited seats. */
 export function meetingRow<Change extends object>(change: Change) {
@@ -24,6 +28,12 @@ export function meetingRow<Change extends object>(change: Change) {
 /** Whether this slug belongs to one of the sample's monthly events. */
 export function isMonthly(slug: string): boolean {
   return /^\d{4}-\d\d-\d\d-distributed-systems-chat-\d\d$/.test(slug)
+}
+
+/** The times of an hour's event that starts in so many minutes: 0 if it has just begun, or less if that was earlier. */
+export function inMinutes(minutes: number): { startsAt: Date; endsAt: Date } {
+  const startsAt = new Date(Date.now() + minutes * minuteMs)
+  return { startsAt, endsAt: new Date(+startsAt + hourMs) }
 }
 
 /** An event's columns for these instants, in whole minutes. A running site corrects instants that differ from the local time. */

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { Client } from 'pg'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
-import { meetingRow } from '#tests/support/community/meeting'
-import { insertion, rowsOf } from '#tests/support/database/rows'
+import { type Meeting, meetingRow } from '#tests/support/community/meeting'
+import { insertions, rowsOf, type TableRow } from '#tests/support/database/rows'
 
 let siteDatabaseUrl: Promise<string> | undefined
 
@@ -19,29 +19,38 @@ async function joinSiteDatabase(): Promise<string> {
   return joined.url
 }
 
+/** Runs a query on the running test site's database. */
+export async function query<Row>(text: string, ...values: unknown[]): Promise<Row[]> {
+  return rowsOf<Row>(await siteDatabase(), text, values)
+}
+
+export async function insertRows(...rows: TableRow[]): Promise<void> {
+  await rowsOf(await siteDatabase(), ...insertions(rows))
+}
+
 /** Creates an upcoming published event, so that tests do not share a board. */
-export async function aMeeting(title: string, change: object = {}): Promise<{ id: string; slug: string }> {
+export async function aMeeting(title: string, change: object = {}): Promise<Meeting> {
   const row = meetingRow({ title, ...change })
-  await rowsOf(await siteDatabase(), ...insertion('Event', row))
+  await insertRows(['Event', row])
   return row
 }
 
 /** Cancels an event without notifying anyone. */
 export async function cancelMeeting(id: string): Promise<void> {
-  await rowsOf(await siteDatabase(), `UPDATE "Event" SET status = 'cancelled' WHERE id = $1`, [id])
+  await query(`UPDATE "Event" SET status = 'cancelled' WHERE id = $1`, id)
 }
 
 /** Gives an event the usual time of `aMeeting`. One that stays underway would be the next event of later tests. */
 export async function postponeMeeting(id: string): Promise<void> {
   const { startsAt, endsAt } = meetingRow({})
   const text = 'UPDATE "Event" SET "startsAt" = $2, "endsAt" = $3 WHERE id = $1'
-  await rowsOf(await siteDatabase(), text, [id, startsAt, endsAt])
+  await query(text, id, startsAt, endsAt)
 }
 
 /** Shortens the next timeboxes of a board. Its Roman votes then end only when the moderator decides. */
 export async function shortenTimeboxes(boardId: string, seconds: number): Promise<void> {
   const text = 'UPDATE "Board" SET ladder = ARRAY[$2, 180], "romanVoteSeconds" = 0, version = version + 1 WHERE id = $1'
-  await rowsOf(await siteDatabase(), text, [boardId, seconds])
+  await query(text, boardId, seconds)
 }
 
 /** A connection or pool. */

@@ -1,38 +1,16 @@
-import { type APIRequestContext, expect } from '@playwright/test'
+import type { APIRequestContext } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { actByLink, awaitConfirmLink, awaitSeatMail } from '#tests/support/browser/guest'
+import type { Meeting } from '#tests/support/community/meeting'
 import { seriesInput } from '#tests/support/community/series'
-import { aMeeting, siteDatabase } from '#tests/support/database/dump'
-import { insertions, rowsOf, type TableRow } from '#tests/support/database/rows'
+import { aMeeting, insertRows, query } from '#tests/support/database/dump'
+import { post, sendCommand } from '#tests/support/sites/requests'
 import { awaitMail, freshAddress, linkTo, type SentMail } from '#tests/support/sites/site'
 
 // Prepares events and their people on the running test site, without opening a page.
 
-export type Meeting = { id: string; slug: string }
-
 /** A title that no other test has. */
 export const uniqueTitle = (title: string): string => `${title} ${newId().slice(0, 6)}`
-
-export async function query<Row>(text: string, ...values: unknown[]): Promise<Row[]> {
-  return rowsOf<Row>(await siteDatabase(), text, values)
-}
-
-export async function insertRows(...rows: TableRow[]): Promise<void> {
-  await rowsOf(await siteDatabase(), ...insertions(rows))
-}
-
-/** Sends a request that must succeed, and returns its answer. */
-export async function post<Answer>(request: APIRequestContext, path: string, data: object): Promise<Answer> {
-  const answer = await request.post(path, { data })
-  await expect(answer).toBeOK()
-  return answer.json()
-}
-
-/** The times of an hour's event that starts in so many minutes. */
-export const inMinutes = (minutes: number) => ({
-  startsAt: new Date(Date.now() + minutes * 60_000),
-  endsAt: new Date(Date.now() + (minutes + 60) * 60_000),
-})
 
 /** Sets columns of an event, without notifying anyone. */
 export async function changeMeeting(id: string, change: object): Promise<void> {
@@ -100,10 +78,8 @@ export async function proposeAsGuest(
 }
 
 /** Proposes a topic, and returns its id. */
-export async function propose(request: APIRequestContext, event: Meeting, title: string): Promise<string> {
-  const id = newId()
-  await post(request, `/api/boards/${event.id}/commands`, { id, type: 'propose', title })
-  return id
+export function propose(request: APIRequestContext, event: Meeting, title: string): Promise<string> {
+  return sendCommand(request, event.id, { type: 'propose', title })
 }
 
 /** Returns the address of a new subscriber, who has no account. */

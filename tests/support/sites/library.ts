@@ -1,6 +1,5 @@
 import { newId } from '#lib/ids'
-import { siteDatabase } from '#tests/support/database/dump'
-import { insertion, rowsOf } from '#tests/support/database/rows'
+import { insertRows, query } from '#tests/support/database/dump'
 
 // Entries in the library of the running test site.
 
@@ -10,7 +9,7 @@ export const freshTag = (): string => `t${newId().slice(0, 8)}`
 export async function aResource(change: object): Promise<string> {
   const id = newId()
   const row = { id, slug: id, title: 'Kettles', kind: 'book', line: '', ...change }
-  await rowsOf(await siteDatabase(), ...insertion('Resource', row))
+  await insertRows(['Resource', row])
   return id
 }
 
@@ -18,16 +17,15 @@ export async function aResource(change: object): Promise<string> {
 export async function addTalks(tag: string, from: number, to = from): Promise<void> {
   const insert = `INSERT INTO "Resource" ("id", "slug", "title", "kind", "line", "tags", "createdAt")
     SELECT gen_random_uuid(), $1 || n, 'Kettle ' || n, 'talk', '', ARRAY[$1], '2001-01-01' FROM generate_series($2::int, $3) n`
-  await rowsOf(await siteDatabase(), insert, [tag, from, to])
+  await query(insert, tag, from, to)
 }
 
 export async function removeResource(column: 'id' | 'slug' | 'title', value: string): Promise<void> {
-  await rowsOf(await siteDatabase(), `DELETE FROM "Resource" WHERE "${column}" = $1`, [value])
+  await query(`DELETE FROM "Resource" WHERE "${column}" = $1`, value)
 }
 
 /** Removes a tag, and the resources that have it. */
 export async function removeTagged(tag: string): Promise<void> {
-  const database = await siteDatabase()
-  await rowsOf(database, 'DELETE FROM "Resource" WHERE $1 = ANY("tags")', [tag])
-  await rowsOf(database, 'DELETE FROM "Tag" WHERE "key" = $1', [tag])
+  await query('DELETE FROM "Resource" WHERE $1 = ANY("tags")', tag)
+  await query('DELETE FROM "Tag" WHERE "key" = $1', tag)
 }

@@ -1,15 +1,14 @@
-import { type APIRequestContext, expect } from '@playwright/test'
+import type { APIRequestContext } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { dayMs, hourMs, minuteMs } from '#lib/time/lengths'
-import { aMeeting, siteDatabase } from '#tests/support/database/dump'
-import { insertion, insertions, rowsOf } from '#tests/support/database/rows'
+import { inMinutes, type Meeting } from '#tests/support/community/meeting'
+import { aMeeting, insertRows, query } from '#tests/support/database/dump'
 import { pastSeriesRow } from '#tests/support/database/series-row'
+import { post, sendCommand } from '#tests/support/sites/requests'
 import { freshAddress, signInByMail } from './site.ts'
 
 // Events with notes on the running test site. `organizer` is an API client that is signed in as one.
 
-type Meeting = { id: string; slug: string }
 type SavedNotes = { status: string; revision: number; markdown: string; photos: unknown[]; slidesUrl: string | null }
 
 export type SiteNotes = ReturnType<typeof notesOf>
@@ -18,7 +17,7 @@ export type SiteNotes = ReturnType<typeof notesOf>
 function notesOf(organizer: APIRequestContext, { id, slug }: Meeting) {
   const api = `/api/organize/events/${id}/notes`
   const read = async (): Promise<SavedNotes> => (await (await organizer.get(api)).json()).notes
-  const act = async (data: object) => expect(await organizer.post(api, { data })).toBeOK()
+  const act = (data: object) => post(organizer, api, data)
 
   async function write(action: 'save' | 'publish', markdown?: string, fields: object = {}): Promise<void> {
     const saved = await read()
@@ -43,7 +42,7 @@ function notesOf(organizer: APIRequestContext, { id, slug }: Meeting) {
 export async function aDraftToEdit(organizer: APIRequestContext, markdown: string): Promise<SiteNotes> {
   const event = await aMeeting('Written down')
   const tree = JSON.stringify({ type: 'root', children: [] })
-  await rowsOf(await siteDatabase(), ...insertion('Notes', { eventId: event.id, markdown, tree }))
+  await insertRows(['Notes', { eventId: event.id, markdown, tree }])
 
   return notesOf(organizer, event)
 }
@@ -53,21 +52,19 @@ export async function aDraftToEdit(organizer: APIRequestContext, markdown: strin
  * tests' choices of readers away.
  */
 export async function aDraftToReview(organizer: APIRequestContext, markdown: string, inSeries?: string) {
-  const [database, series] = [await siteDatabase(), pastSeriesRow()]
-  if (!inSeries) await rowsOf(database, ...insertion('Series', series))
+  const series = pastSeriesRow()
+  if (!inSeries) await insertRows(['Series', series])
 
   const seriesId = inSeries ?? series.id
-  const startsAt = new Date(Date.now() - dayMs)
-  const event = await aMeeting('To review', { seriesId, startsAt, endsAt: new Date(+startsAt + hourMs) })
+  const event = await aMeeting('To review', { seriesId, ...inMinutes(-24 * 60) })
 
   const [guestId, subscriptionId, now] = [newId(), newId(), new Date()]
   const subscription = { email: freshAddress('una'), source: 'import', askedAt: now, confirmedAt: now }
-  const people = insertions([
+  await insertRows(
     ['Person', { id: guestId, email: freshAddress('cleo'), name: 'Cleo Fern' }],
     ['Rsvp', { id: newId(), eventId: event.id, personId: guestId, status: 'going', queuedAt: now }],
     ['Subscription', { id: subscriptionId, ...subscription }],
-  ])
-  await rowsOf(database, ...people)
+  )
 
   const notes = notesOf(organizer, event)
   await notes.begin()
@@ -92,29 +89,15 @@ export async function signInAsNoteTaker(request: APIRequestContext, eventId: str
 
   const addRole = `INSERT INTO "EventRole" ("eventId", "personId", "role", "accepted")
     SELECT $1, "id", 'note-taker', true FROM "Person" WHERE "email" = $2`
-  await rowsOf(await siteDatabase(), addRole, [eventId, email])
-}
-
-/** Returns a function that sends a command to this board, and returns the command's id. */
-export function moderatorOf(organizer: APIRequestContext, boardId: string): (command: object) => Promise<string> {
-  return async (command) => {
-    const data = { id: newId(), ...command }
-    await expect(await organizer.post(`/api/boards/${boardId}/commands`, { data })).toBeOK()
-    return data.id
-  }
-}
-
-export function aMeetingUnderway(title: string, change: object = {}): Promise<Meeting> {
-  const startsAt = new Date(Date.now() - 10 * minuteMs)
-  return aMeeting(title, { startsAt, endsAt: new Date(+startsAt + hourMs), ...change })
+  await query(addRole, eventId, email)
 }
 
 /** An event underway whose first topic has ended with an action, and a takeaway that names the guest Ben. */
 export async function aBoardThatNamesBen(organizer: APIRequestContext, ben: APIRequestContext) {
-  const event = await aMeetingUnderway('A reviewed record')
-  const moderate = moderatorOf(organizer, event.id)
+  const event = await aMeeting('A reviewed record', inMinutes(-10))
+  const moderate = (command: object) => sendCommand(organizer, event.id, command)
   const benId = newId()
-  await ben.post(`/api/boards/${event.id}/participants`, { data: { id: benId, name: 'Ben' } })
+  await post(ben, `/api/boards/${event.id}/participants`, { id: benId, name: 'Ben' })
   await moderate({ type: 'let-in', participantIds: [benId] })
 
   const topicId = await moderate({ type: 'propose', title: 'Clocks' })
@@ -135,8 +118,8 @@ export async function aBoardThatNamesBen(organizer: APIRequestContext, ben: APIR
 
 /** An event underway whose notes are private, under the Chatham House Rule. `discuss` starts its topic with a note. */
 export async function aPrivateBoard(organizer: APIRequestContext) {
-  const { id, slug } = await aMeetingUnderway('A private hour', { mode: 'in-person', place: 'Back room' })
-  const moderate = moderatorOf(organizer, id)
+  const { id, slug } = await aMeeting('A private hour', { ...inMinutes(-10), mode: 'in-person', place: 'Back room' })
+  const moderate = (command: object) => sendCommand(organizer, id, command)
   await moderate({ type: 'change-settings', settings: { notesHidden: true, chathamHouse: true, votesNamed: true } })
   const topicId = await moderate({ type: 'propose', title: 'Layoffs' })
 

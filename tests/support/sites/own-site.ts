@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { existsSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
-import { meetingRow } from '#tests/support/community/meeting'
+import { type Meeting, meetingRow } from '#tests/support/community/meeting'
 import { insertion, rowsOf } from '#tests/support/database/rows'
 import { freePort } from '#tests/support/network/ports'
 import { untilAnswers } from '#tests/support/sites/answers'
@@ -114,7 +114,7 @@ export class OwnSite {
   }
 
   /** Creates an upcoming published event. */
-  async meeting(title: string): Promise<{ id: string; slug: string }> {
+  async meeting(title: string): Promise<Meeting> {
     const row = meetingRow({ title })
     const [text, values] = insertion('Event', row)
     await this.rows(text, ...values)

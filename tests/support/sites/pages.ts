@@ -1,8 +1,9 @@
 import { paths } from '#lib/paths'
+import type { Meeting } from '#tests/support/community/meeting'
 
 /** Values of the running site that pages need in their URLs: an upcoming event, tokens from mails, a sign-in in progress. */
 export type Known = {
-  event: { id: string; slug: string }
+  event: Meeting
   seriesId: string
   notes: string
   rsvpToken: string

@@ -1,6 +1,6 @@
 import { type APIRequestContext, expect, type Locator, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
-import { isMonthly } from '#tests/support/community/meeting'
+import { isMonthly, type Meeting } from '#tests/support/community/meeting'
 
 /** A message in the local mailbox. */
 export type SentMail = {
@@ -90,7 +90,7 @@ export function freshAddress(who: string): string {
 }
 
 /** Creates and publishes an event through the organizers' pages. */
-export async function publishEvent(page: Page, title: string, inDays = 20): Promise<{ id: string; slug: string }> {
+export async function publishEvent(page: Page, title: string, inDays = 20): Promise<Meeting> {
   await page.goto('/organize/events/new')
   await page.getByLabel('Title').fill(title)
   await page.getByLabel('Date').fill(new Date(Date.now() + inDays * 86_400_000).toISOString().slice(0, 10))

@@ -4,6 +4,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { compileCacheFolder } from '#tests/support/compile-cache'
 import { freePort } from '#tests/support/network/ports'
 
 // @not-in-check because it starts each command in a new process.
@@ -16,8 +17,7 @@ function call(
 ): { code: number; message: string } {
   const run = spawnSync(process.execPath, [`lib/cli/${command}`, ...args], {
     encoding: 'utf8',
-    // The processes share most modules, so that each is compiled once.
-    env: { NODE_ENV: 'test', PATH: process.env.PATH, NODE_COMPILE_CACHE: 'tests/.results/compiled', ...env },
+    env: { NODE_ENV: 'test', PATH: process.env.PATH, NODE_COMPILE_CACHE: compileCacheFolder, ...env },
     timeout: 20_000,
   })
   return { code: run.status ?? -1, message: run.stderr.trim() }

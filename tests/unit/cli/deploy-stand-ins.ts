@@ -6,6 +6,7 @@ import { expect, onTestFinished } from 'vitest'
 import { currentBuildFolder } from '#lib/cli/serve/build'
 import { quorumVersion } from '#lib/cli/serve/running'
 import { answerPrompts, type Typed } from '#tests/server/terminal'
+import { compileCacheFolder } from '#tests/support/compile-cache'
 
 // Runs `npm run deploy` with stand-ins for ssh, scp and npm.
 
@@ -77,7 +78,7 @@ export function deploy(
     ...{
       NODE_ENV: 'test' as const,
       PATH: `${folder}${delimiter}${process.env.PATH}`,
-      NODE_COMPILE_CACHE: 'tests/.results/compiled',
+      NODE_COMPILE_CACHE: compileCacheFolder,
     },
     ...{ FOLDER: folder, TMPDIR: fileOf('tmp'), QUORUM_HOME: folder, npm_execpath: fileOf('npm.js'), ...settings },
   }

@@ -1,7 +1,7 @@
 import { type HTMLButtonElement, Window } from 'happy-dom'
 import { expect, it, onTestFinished } from 'vitest'
 import { mendForms, requestOfPress } from '#tests/site/support/form-request'
-import { findOne } from '#tests/site/support/html'
+import { findOne } from '#tests/support/html'
 
 // Tests over HTTP would pass with wrong values, if these differed from what a browser sends.
 

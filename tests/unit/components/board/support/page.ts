@@ -2,7 +2,7 @@ import type { Element as ParsedElement } from 'happy-dom'
 import { act, type ReactNode } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
 import { onTestFinished, vi } from 'vitest'
-import * as html from '#tests/site/support/html'
+import * as html from '#tests/support/html'
 import { noon } from '#tests/unit/board/boards'
 import { pass, wait } from './pass.ts'
 import { aStorage } from './tab-storage.ts'
@@ -79,7 +79,12 @@ export function texts(selector: string): string[] {
   return html.findAll(parsed(document.body), selector).map((element) => withoutIsolates(html.textOf(element)))
 }
 
-export const text = (selector = 'body > div'): string => texts(selector).join(' ')
+/** @throws Error if nothing has this selector, since no words would pass any check that some are absent */
+export function text(selector = 'body > div'): string {
+  const all = texts(selector)
+  if (all.length === 0) throw new Error(`Nothing matches “${selector}”.`)
+  return all.join(' ')
+}
 
 /** Clicks at once. `count` is 2 for the second half of a double click. */
 export async function click(element: HTMLElement, count = 1): Promise<void> {

@@ -8,7 +8,10 @@ export type Words = string | RegExp
 const notRead = 'script, style, template, [hidden], dialog:not([open])'
 const endsWord = /^(?:BR|BUTTON|D[DT]|DIV|H\d|LABEL|LEGEND|LI|OPTION|P|SUMMARY|T[DH])$/
 
-/** The words in an element, with single spaces. Those in a closed `<details>` or popover count, since one press opens it. */
+/**
+ * The words in an element, with single spaces. Those in a closed `<details>` count, since one press opens it. Those in a closed
+ * `<dialog>` don't, even if it is a popover.
+ */
 export function textOf(element: Element): string {
   return rawTextOf(element).replace(/\s+/g, ' ').trim()
 }
