@@ -14,7 +14,14 @@ export function ErasePersonForm({ personId, forget }: { personId: string; forget
           'Use this when someone asks you to delete their data. You can’t undo it. We delete their account and email address, remove their name, and cancel their RSVPs. Meeting notes lose the name beside their actions, but keep it where someone typed it. If they were blocked, that ends too.',
         )}
       </p>
-      <Checkbox scope="forget" name="words" label={t('Delete the text of their topics and notes, too')} />
+      <Checkbox
+        scope="forget"
+        name="words"
+        label={t('Delete the text of their topics and notes, too')}
+        hint={t(
+          'They leave boards and meeting notes, even published ones. Anonymous topics stay, and so do lines that an editor put in other words.',
+        )}
+      />
       <TextInput
         scope="forget"
         name="email"

@@ -28,14 +28,21 @@ const takeOnAction = board.stepOf(owner, 'takes on an action, and pastes their o
   return send(scene, ({ current, me }) => current && me && { ...action, topicId: current.topicId, ownerId: me.id })
 })
 
-const saveDraft = board.stepOf(organizerName, 'saves the draft', async ({ world, event }) => {
-  const { markdown, revision } = await notesOf(event.id)
-  const { saved, editors } = meetingOf(world, event)
-  editors.add(organizerName)
-  for (const { text } of wordsIn(world, markdown)) saved.add(text)
+const editDraft = (what: string, edit: (markdown: string) => string) =>
+  board.stepOf(organizerName, `${what}, and saves the draft`, async ({ world, event }) => {
+    const { markdown, revision } = await notesOf(event.id)
+    const { saved, editors } = meetingOf(world, event)
+    editors.add(organizerName)
+    for (const { text } of wordsIn(world, markdown)) saved.add(text)
 
-  return saveNotes(world.organizer, event.id, { markdown, revision })
-})
+    return saveNotes(world.organizer, event.id, { markdown: edit(markdown), revision })
+  })
+
+const mend = editDraft('mends a typo, rewords the action', (markdown) =>
+  markdown
+    .replace('i wil quit', 'I will quit')
+    .replace(/Pass on (<\S+>)/, 'Tell all your friends and neighbors about $1 soon'),
+)
 
 const removeWhatIsRefused = board.stepOf(
   organizerName,
@@ -48,6 +55,25 @@ const removeWhatIsRefused = board.stepOf(
   },
 )
 
+const tryToRewrite = board.stepOf(owner, 'can’t rewrite their published takeaway', async (scene) => {
+  deepStrictEqual(codeOf(await send(scene, () => ({ type: 'set-takeaway', text: 'I may go' }))), 'in-the-notes')
+  return ok(null)
+})
+
+const takeBackNote = board.stepOf(quitter, 'takes back their note', (scene) =>
+  send(scene, ({ lines }) => {
+    const note = lines.find(({ kind }) => kind === 'note')
+    return note && { type: 'remove-line', lineId: note.id }
+  }),
+)
+
+const deleteAccount = (name: string, words: boolean) =>
+  board.stepOf(
+    name,
+    words ? 'deletes their account and texts' : 'deletes their account',
+    async ({ world, user }) => (await deleteAccountOf(world, user, words)) ?? fail('The account stayed.'),
+  )
+
 const expectNotes = (has: RegExp, lacks: RegExp) =>
   board.stepOf(organizerName, `finds ${has} in the notes, but not ${lacks}`, async ({ event }) => {
     const { markdown } = await notesOf(event.id)
@@ -56,7 +82,7 @@ const expectNotes = (has: RegExp, lacks: RegExp) =>
     return ok(null)
   })
 
-/** Takeaways are withdrawn before and after publishing, and then the owner of an action deletes their account. */
+/** Lines are rewritten and withdrawn before and after publishing, and then two guests delete their accounts. */
 export const privateTextPlans: fc.Arbitrary<Plan> = fc.record({
   settings: fc.constant({ mode: 'online', repeat: 'weekly' }),
   titles: fc.constant({ series: 'Coffee Chat #1', single: 'Picnic' }),
@@ -68,21 +94,30 @@ export const privateTextPlans: fc.Arbitrary<Plan> = fc.record({
     board.startFavorite,
     board.onlyListen(listener),
     board.addTakeaway(quitter, 'Ask for the range'),
+    board.stepOf(quitter, 'writes a note', (scene) =>
+      send(
+        scene,
+        ({ current }) => current && { type: 'add-line', kind: 'note', text: 'Pay is low', topicId: current.topicId },
+      ),
+    ),
     takeOnAction,
     board.command(organizerName, { type: 'set-phase', phase: 'closed' }),
-    board.command(quitter, { type: 'set-takeaway', text: 'I will quit' }),
+    board.command(quitter, { type: 'set-takeaway', text: 'i wil quit' }),
+    board.command(owner, { type: 'set-takeaway', text: 'I might stay' }),
+    mend,
     board.command(owner, { type: 'set-takeaway', text: 'I may stay' }),
-    saveDraft,
     board.command(quitter, { type: 'remove-takeaway' }),
+    expectNotes(/I may stay/, /quit|might/),
+    editDraft('puts the withdrawn line back', (markdown) => `${markdown}\n- I will quit`),
     removeWhatIsRefused,
     board.publishDraft,
-    expectNotes(new RegExp(`Pass on <\\S+/events/\\S+> \\(${owner}\\).*I may stay`, 's'), /quit|\/rsvp\//),
+    tryToRewrite,
+    expectNotes(new RegExp(`Pay is low.*/events/\\S+> soon \\(${owner}\\).*I may stay`, 's'), /quit|\/rsvp\//),
+    takeBackNote,
     board.command(owner, { type: 'remove-takeaway' }),
-    board.stepOf(
-      owner,
-      'deletes their account',
-      async ({ world, user }) => (await deleteAccountOf(world, user, false)) ?? fail('The account stayed.'),
-    ),
-    expectNotes(/Ask for the range.*Pass on <\S+>$/ms, new RegExp(`I may stay|${owner}`)),
+    deleteAccount(owner, false),
+    expectNotes(/Ask for the range.*> soon$/ms, new RegExp(`Pay is low|I may stay|${owner}`)),
+    deleteAccount(quitter, true),
+    expectNotes(/> soon$/m, /Ask for the range/),
   ),
 })

@@ -1,6 +1,6 @@
 import { findPrivateDetails, withoutCallLinks } from '#domains/notes/text/rules-find-private-details'
-import { type BoardStateOf, withoutGoneItems } from '#domains/notes/text/rules-remove-items'
-import { findActionItems } from '#domains/notes/topics/rules-action-items'
+import { type BoardTexts, findGoneLines } from '#domains/notes/text/rules-gone-items'
+import { withoutLines } from '#domains/notes/text/rules-remove-items'
 import type { NotesExtras, Unpublishable } from './view.ts'
 
 // What notes can't hold while they have readers.
@@ -8,28 +8,26 @@ import type { NotesExtras, Unpublishable } from './view.ts'
 /** The parts of notes that are checked. The recording isn't, since a stream keeps the address that guests joined. */
 export type NotesContent = { markdown: string; extras: Pick<NotesExtras, 'photos' | 'slidesUrl'> }
 
-/** `stateOf` is missing if nothing was hidden or withdrawn on the board. */
-export type Secrets = { joinUrl: string | null; stateOf?: BoardStateOf | undefined }
-
-function actionLinesOf(markdown: string): Set<number> {
-  return new Set(findActionItems(markdown).map(({ at }) => markdown.slice(0, at).split('\n').length - 1))
-}
+export type Secrets = { joinUrl: string | null; board: BoardTexts }
 
 /** Divides notes into what readers may get, and what they may not. */
 export function separateUnpublishable(
   { markdown, extras: { photos, slidesUrl } }: NotesContent,
-  { joinUrl, stateOf }: Secrets,
+  { joinUrl, board }: Secrets,
 ): { rest: NotesContent; found: Unpublishable } {
-  const text = stateOf ? withoutGoneItems(markdown, stateOf, actionLinesOf(markdown)) : { markdown, removed: [] }
+  const gone = findGoneLines(markdown, board)
+  const items = [...new Set(gone.map(({ words }) => words.replace(/\\(?=\p{P}|\p{S})/gu, '')))]
+  const text = withoutLines(markdown, gone)
+
   const calls = joinUrl ? [joinUrl] : []
-  const everything = [text.markdown, slidesUrl, ...photos.map(({ alt }) => alt)].join('\n')
+  const everything = [text, slidesUrl, ...photos.map(({ alt }) => alt)].join('\n')
 
   const extras = {
     photos: photos.map((photo) => ({ ...photo, alt: withoutCallLinks(photo.alt, calls) })),
     slidesUrl: withoutCallLinks(slidesUrl ?? '', calls) || null,
   }
   return {
-    rest: { markdown: withoutCallLinks(text.markdown, calls), extras },
-    found: { items: text.removed, joinLinks: findPrivateDetails(everything, calls).callLinks },
+    rest: { markdown: withoutCallLinks(text, calls), extras },
+    found: { items, joinLinks: findPrivateDetails(everything, calls).callLinks },
   }
 }

@@ -1,9 +1,12 @@
-import type { BoardNotes, DraftLine } from '#domains/notes/text/rules'
-import { type BoardOffer, boardOffersOf, idsOfItemsIn } from '#domains/notes/text/rules-board-offers'
+import type { BoardNotes } from '#domains/notes/text/rules'
+import { type BoardOffer, boardOffersOf } from '#domains/notes/text/rules-board-offers'
+import { findItemLines } from '#domains/notes/text/rules-item-lines'
 import type { Tx } from '#lib/db/client'
-import { readBoardNotes, readTakenBackEntries } from './store.ts'
+import { readTakenIds } from './store.ts'
+import { readBoardState } from './store-board-texts.ts'
 
-// The notes remember which of the board's items they have taken, so that what an editor has cut isn't offered as new.
+// The notes remember which of the board's items they have taken, so that what an editor has cut isn't offered as new, and
+// only an item's own line leaves with it.
 
 /** The items of a closed board that its saved notes lack. */
 export async function readBoardOffers(
@@ -12,28 +15,23 @@ export async function readBoardOffers(
   markdown: string,
   board: BoardNotes,
 ): Promise<BoardOffer[]> {
-  return boardOffersOf(markdown, await withEarlierTexts(tx, eventId, board), await readTakenIds(tx, eventId))
+  return boardOffersOf(markdown, board, await readTakenIds(tx, eventId))
 }
 
-export async function readTakenIds(tx: Tx, eventId: string): Promise<Set<string>> {
-  const [notes] = await tx.$queryRaw<{ ids: string[] }[]>`
-    SELECT notes_taken_ids(n)::text[] AS "ids" FROM "Notes" n WHERE "eventId" = ${eventId}::uuid`
-  return new Set(notes?.ids)
+/**
+ * Takes the items that get or lose their line with this change of the text. One whose line was there before and stays has
+ * only the same words as an editor's line.
+ */
+export async function markChangedItemsTaken(tx: Tx, eventId: string, before: string, after: string): Promise<void> {
+  const { stored, withdrawn, takenIds } = await readBoardState(tx, eventId)
+  const items = [...withdrawn, ...stored.filter(({ id, isGone }) => !isGone || takenIds.has(id))]
+  const idsIn = (markdown: string) =>
+    new Set(findItemLines(markdown.split('\n'), items).flatMap((line) => line.items.map(({ id }) => id)))
+
+  await markItemsTaken(tx, eventId, [...idsIn(before).symmetricDifference(idsIn(after))])
 }
 
-async function withEarlierTexts(tx: Tx, eventId: string, { topics, closing }: BoardNotes): Promise<BoardNotes> {
-  const entries = Map.groupBy(await readTakenBackEntries(tx, eventId), ({ lineId }) => lineId)
-  const complete = (line: DraftLine) => {
-    const earlier = entries.get(line.id)?.map(({ text }) => text)
-    return earlier ? { ...line, earlier } : line
-  }
-  return {
-    topics: topics.map((topic) => ({ ...topic, lines: topic.lines.map(complete) })),
-    closing: closing.map(complete),
-  }
-}
-
-/** Adds to the list, and ignores ids that the board doesn't have. */
+/** Adds to the list. Ignores ids that the board neither has nor has just handed over. */
 export async function markItemsTaken(tx: Tx, eventId: string, ids: readonly string[]): Promise<void> {
   // Any update of notes empties the page cache, and each autosave repeats its ids.
   const isKnown = (await tx.notes.count({ where: { eventId, takenIds: { hasEvery: [...ids] } } })) > 0
@@ -42,23 +40,17 @@ export async function markItemsTaken(tx: Tx, eventId: string, ids: readonly stri
   await tx.$executeRaw`
     UPDATE "Notes" n SET "takenIds" = ARRAY(
       SELECT unnest(notes_taken_ids(n))
-      UNION (SELECT unnest(${ids}::uuid[]) INTERSECT SELECT unnest(board_item_ids(n."eventId"))))
+      UNION SELECT id FROM unnest(${ids}::uuid[]) id
+       WHERE id IN (SELECT unnest(board_item_ids(n."eventId"))) OR id::text IN (SELECT left(unnest(n."takenBack"), 36)))
      WHERE "eventId" = ${eventId}::uuid`
 }
 
 export async function markItemsNew(tx: Tx, eventId: string, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return
+
   await tx.$executeRaw`
     UPDATE "Notes" n SET "takenIds" = ARRAY(SELECT unnest(notes_taken_ids(n)) EXCEPT SELECT unnest(${ids}::uuid[]))
      WHERE "eventId" = ${eventId}::uuid`
-}
-
-export async function readIdsOfItemsIn(tx: Tx, eventId: string, markdown: string): Promise<string[]> {
-  const board = await readBoardNotes(tx, eventId)
-  return board ? idsOfItemsIn(markdown, await withEarlierTexts(tx, eventId, board)) : []
-}
-
-export async function markItemsInTextTaken(tx: Tx, eventId: string, markdown: string): Promise<void> {
-  await markItemsTaken(tx, eventId, await readIdsOfItemsIn(tx, eventId, markdown))
 }
 
 /** Gives a list to notes without one, such as an export's, so that what their boards get from now on is new. */

@@ -1,6 +1,7 @@
 import type { Root } from 'hast'
 import type { EventMode } from '#domains/events/schema'
 import type { BoardNotes, DraftLine, DraftTopic } from '#domains/notes/text/rules'
+import { draftWords } from '#domains/notes/text/rules-headings'
 import type { Confidentiality } from '#domains/notes/text/rules-start-and-publish'
 import type { Phrase } from '#domains/notes/text/rules-text-matching'
 import { areTopicsPublic, syncNotesTopics, topicRowsOf } from '#domains/notes/topics/store'
@@ -8,7 +9,6 @@ import type { Tx } from '#lib/db/client'
 import type { NotesRequest, Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
 import type { Rendered } from '#lib/markdown/render'
-import { hasWordsOf } from '#lib/text/find-in-markdown'
 import { parseTakenBackEntry, type TakenBackEntry } from '#lib/text/taken-back-entries'
 import {
   filterPhrasesQuotedInNotes,
@@ -115,7 +115,7 @@ export async function lockNotes(tx: Tx, eventId: string): Promise<void> {
 
 const draftColumns = {
   ...{ id: true, title: true, details: true, spentMs: true, discussedOrder: true, paperVotes: true, mergedInto: true },
-  ...{ table: true, dropped: true, takenBack: true },
+  ...{ table: true, dropped: true, takenBack: true, hidden: true },
   lines: {
     where: { hidden: false, removed: false },
     select: { id: true, kind: true, text: true, position: true, ownerId: true, due: true },
@@ -133,14 +133,19 @@ export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoa
   const board = await tx.board.findUnique({ where: { id: boardId }, select })
   if (!board) return null
   const rows = await tx.topic.findMany({
-    where: { boardId, status: { not: 'removed' }, hidden: false },
+    where: { boardId, status: { not: 'removed' } },
     select: draftColumns,
     orderBy: { position: 'asc' },
   })
-  const names = board.event.chathamHouse ? new Map() : await readParticipantNames(tx, { boardId, hidden: false })
+  const named = board.event.chathamHouse
+    ? []
+    : (await readParticipantNames(tx, boardId)).filter(({ hidden }) => !hidden)
+  const names = new Map(named.map(({ id, name }) => [id, name]))
   const merged = Map.groupBy(rows, ({ mergedInto }) => mergedInto)
   const topics = (merged.get(null) ?? []).flatMap((row) => {
     const topic = toDraftTopic(row, merged.get(row.id) ?? [], names, board.tableNames)
+    if (row.hidden && topic.lines.length === 0) return []
+
     // Leave out a dropped or withdrawn topic only if it was never discussed and has no notes. Dropping a topic only
     // stops it from being carried over to later events.
     const isBlank = topic.lines.length === 0 && topic.discussedOrder === null
@@ -149,12 +154,22 @@ export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoa
   return { topics, closing: await readClosingTakeaways(tx, boardId), closedAt: board.closedAt }
 }
 
-async function readParticipantNames(tx: Tx, where: { boardId: string; hidden: boolean }): Promise<Map<string, string>> {
-  const select = { id: true, name: true, person: { select: { name: true } } } as const
-  const rows = await tx.participant.findMany({ where, select })
-  return new Map(rows.map(({ id, name, person }) => [id, person?.name ?? name]))
+/** `name` is the one that the board shows, and empty once they are erased. `names` also has their account's. */
+export type ParticipantNames = { id: string; hidden: boolean; name: string; names: string[] }
+
+export async function readParticipantNames(tx: Tx, boardId: string): Promise<ParticipantNames[]> {
+  const select = { id: true, hidden: true, name: true, hasBoardName: true, person: { select: { name: true } } } as const
+  const rows = await tx.participant.findMany({ where: { boardId }, select })
+
+  return rows.map(({ id, hidden, name, hasBoardName, person }) => ({
+    id,
+    hidden,
+    name: hasBoardName ? name : (person?.name ?? name),
+    names: [...new Set([name, person?.name ?? ''])].filter(Boolean),
+  }))
 }
 
+/** A hidden topic has no words of its own, but keeps the notes below it. */
 function toDraftTopic(
   row: DraftRow,
   merged: readonly DraftRow[],
@@ -162,10 +177,12 @@ function toDraftTopic(
   tableNames: readonly string[],
 ): DraftTopic {
   const lines = [row, ...merged].flatMap((topic) => topic.lines).toSorted((a, b) => a.position - b.position)
+  const shown = merged.filter(({ hidden }) => !hidden)
   return {
     id: row.id,
-    title: row.title,
-    questions: [row, ...merged].map(({ details }) => details).filter(Boolean),
+    title: row.hidden ? draftWords().untitled : row.title,
+    ...((row.hidden || row.takenBack) && { hasNoTitle: true }),
+    questions: [row, ...merged].flatMap(({ details, hidden }) => (details && !hidden ? details : [])),
     votes: row.votes.reduce((sum, { votes }) => sum + votes, row.paperVotes),
     spentMs: row.spentMs,
     discussedOrder: row.discussedOrder,
@@ -174,7 +191,7 @@ function toDraftTopic(
       const owner = names.get(ownerId ?? '')
       return { id, kind, text, ...(owner && { owner }), ...(due && { due: due.toISOString().slice(0, 10) }) }
     }),
-    ...(merged.length > 0 && { merged: merged.map(({ title }) => title), mergedIds: merged.map(({ id }) => id) }),
+    ...(shown.length > 0 && { merged: shown.map(({ title }) => title), mergedIds: shown.map(({ id }) => id) }),
   }
 }
 
@@ -193,10 +210,23 @@ export async function readModeratorHiddenTexts(tx: Tx, eventId: string): Promise
     ...topics.flatMap(({ title, details }) => [title, ...details.split('\n')]),
     ...lines.map(({ text }) => text),
   ].filter(Boolean)
+  const names = (await readParticipantNames(tx, eventId)).flatMap(({ hidden, names }) => (hidden ? names : []))
+
+  return [...(await sparedInShownTexts(tx, eventId, texts)), ...names]
+}
+
+async function sparedInShownTexts(tx: Tx, eventId: string, texts: readonly string[]): Promise<Phrase[]> {
+  if (texts.length === 0) return []
 
   const [{ phrases }] = await tx.$queryRaw<[{ phrases: Phrase[] }]>`
     SELECT search_phrases(${eventId}::uuid, ${texts}::text[]) AS "phrases"`
-  return [...phrases, ...(await readParticipantNames(tx, where)).values()]
+  return phrases
+}
+
+export async function readTakenIds(tx: Tx, eventId: string): Promise<Set<string>> {
+  const [notes] = await tx.$queryRaw<{ ids: string[] }[]>`
+    SELECT notes_taken_ids(n)::text[] AS "ids" FROM "Notes" n WHERE "eventId" = ${eventId}::uuid`
+  return new Set(notes?.ids)
 }
 
 export async function readTakenBackEntries(tx: Tx, eventId: string): Promise<TakenBackEntry[]> {
@@ -204,41 +234,35 @@ export async function readTakenBackEntries(tx: Tx, eventId: string): Promise<Tak
   return [...new Set(notes?.takenBack)].map(parseTakenBackEntry)
 }
 
-/** What authors took back or replaced on the board. */
+/** What authors took back or replaced on the board, and the notes still quote. */
 export async function readTakenBackTexts(tx: Tx, eventId: string): Promise<Phrase[]> {
-  const entries = await readTakenBackEntries(tx, eventId)
-  if (entries.length === 0) return []
-
-  const removed = entries.flatMap(({ lineId, text }) => (lineId ? [] : text))
-  const where = { boardId: eventId, removed: false, text: { in: removed } }
-  const onBoard = await tx.line.findMany({ where, select: { text: true } })
-  const stillRemoved = removed.filter((text) => !onBoard.some((line) => line.text === text))
-  return [...stillRemoved, ...(await readReplacedPhrases(tx, eventId, entries))]
+  const texts = (await readTakenBackEntries(tx, eventId)).flatMap(({ text }) => text.split('\n').filter(Boolean))
+  return sparedInShownTexts(tx, eventId, texts)
 }
 
-/** The old words of rewritten lines, unless the line still has them. Like hidden texts, they are spared in visible ones. */
-async function readReplacedPhrases(tx: Tx, eventId: string, entries: readonly TakenBackEntry[]): Promise<Phrase[]> {
-  const ids = entries.flatMap(({ lineId }) => lineId ?? [])
-  const lines = await tx.line.findMany({ where: { boardId: eventId, id: { in: ids }, hidden: false, removed: false } })
-  const texts = entries
-    .filter(({ lineId, text }) => lineId && !lines.some((line) => line.id === lineId && hasWordsOf(line.text, text)))
-    .map(({ text }) => text)
+/** Once the notes have followed the board, its entries lose their ids, or go if the notes never took them. */
+export async function settleTakenBackEntries(
+  tx: Tx,
+  eventId: string,
+  entries: readonly TakenBackEntry[],
+  takenIds: ReadonlySet<string>,
+): Promise<void> {
+  if (entries.length === 0) return
 
-  const [{ phrases }] = await tx.$queryRaw<[{ phrases: Phrase[] }]>`
-    SELECT search_phrases(${eventId}::uuid, ${texts}::text[]) AS "phrases"`
-  return phrases
+  const takenBack = entries.filter(({ id }) => !id || takenIds.has(id)).flatMap(({ text }) => text.split('\n'))
+  await tx.notes.updateMany({ where: { eventId }, data: { takenBack } })
+  await deleteUnquotedTakenBackTexts(tx, eventId)
 }
 
-/** A text that was taken back is kept only while the notes quote it. The caller must hold the lock on the notes. */
-export async function deleteUnquotedTakenBackTexts(tx: Tx, eventId: string): Promise<void> {
+/** A settled entry is kept only while saved notes quote it. The caller must hold the lock on the notes. */
+async function deleteUnquotedTakenBackTexts(tx: Tx, eventId: string): Promise<void> {
   const where = { eventId, takenBack: { isEmpty: false } }
   const notes = await tx.notes.findFirst({ where, select: { tree: true, takenBack: true, fromBoard: true } })
   if (!notes) return
 
-  const isQuoted = (entry: string) =>
-    filterPhrasesQuotedInNotes(notes.tree as unknown as Root, [parseTakenBackEntry(entry).text]).length > 0
-  const takenBack = notes.fromBoard ? [] : [...new Set(notes.takenBack)].filter(isQuoted)
-  await tx.notes.updateMany({ where, data: { takenBack } })
+  const isQuoted = (text: string) => filterPhrasesQuotedInNotes(notes.tree as unknown as Root, [text]).length > 0
+  const isKept = (entry: string) => parseTakenBackEntry(entry).id || (!notes.fromBoard && isQuoted(entry))
+  await tx.notes.updateMany({ where, data: { takenBack: [...new Set(notes.takenBack)].filter(isKept) } })
 }
 
 /**

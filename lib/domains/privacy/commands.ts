@@ -7,9 +7,9 @@ import { listEventIdsShowingOffers, removeOfferRows } from '#domains/events/role
 import { deleteLockedRsvp } from '#domains/events/rsvp/commands-delete'
 import { nextCalendarSequence } from '#domains/events/rules'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
-import { findRsvp } from '#domains/events/store'
+import { findRsvp, lockEvent } from '#domains/events/store'
 import { enqueueMail } from '#domains/mail/outbox'
-import { removeOwnerNames } from '#domains/notes/editing/commands-keep-private'
+import { removeErasedTexts, removeOwnerNames } from '#domains/notes/editing/commands-keep-private'
 import { isUntouchedDraft } from '#domains/notes/store'
 import { noSuchPerson } from '#domains/people/person/rules'
 import { lockOrCreateAccount, lockOrganizers, lockPerson } from '#domains/people/person/store'
@@ -146,7 +146,7 @@ async function deletePerson(
   })
 }
 
-/** Removes a person's data from a board, and what the site wrote of them from its notes. */
+/** Removes a person's data from a board, and what its notes took of that. */
 async function erasePersonFromBoard(
   tx: Tx,
   boardId: string,
@@ -154,8 +154,11 @@ async function erasePersonFromBoard(
   words: boolean,
   copies?: string[],
 ): Promise<void> {
-  const removeNames = (ids: string[]) => removeOwnerNames(tx, boardId, { id: { in: ids } })
+  await lockEvent(tx, boardId)
+
+  const removeNames = (erasedIds: string[]) => removeOwnerNames(tx, boardId, { erasedIds })
   await anonymizePersonOnBoard(tx, boardId, personId, words, copies, removeNames)
+  if (words) await removeErasedTexts(tx, boardId)
 
   if (await isUntouchedDraft(tx, boardId)) await enqueueJob(tx, 'redraft-notes', { boardId })
 }

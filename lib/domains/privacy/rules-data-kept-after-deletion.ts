@@ -142,7 +142,7 @@ export const afterDeletion = perLanguage((): readonly { what: string; tables?: r
   },
   {
     what: t(
-      'In meeting notes: your name where someone typed it. We remove it where the site wrote it, in brackets after your actions. To have a typed name removed, ask the organizers.',
+      'In meeting notes: your name where someone typed it, except in brackets after an action. If you choose to delete your texts, they leave the notes too, unless an editor put them in other words. Ask the organizers to remove the rest. The notes keep codes made from what left them, to keep it out.',
     ),
   },
   {

@@ -71,9 +71,15 @@ export function readArrivedSave(
   })
 }
 
-/** Reads the earlier drafts of these notes that were generated from the event's board. */
-export async function readGeneratedNotesDrafts(tx: Tx, notesId: string): Promise<string[]> {
-  const rows = await tx.textVersion.findMany({ where: { notesId, fromBoard: true }, select: { markdown: true } })
+/** All versions and autosaves of an event's notes, oldest first. */
+export function readAllVersions(tx: Tx, notesId: string): Promise<{ markdown: string; fromBoard: boolean }[]> {
+  const select = { markdown: true, fromBoard: true } as const
+  return tx.textVersion.findMany({ where: { notesId }, select, orderBy: [{ savedAt: 'asc' }, { revision: 'asc' }] })
+}
+
+/** What editors have typed and not saved. */
+export async function readUnsavedTexts(tx: Tx, owner: VersionOwner): Promise<string[]> {
+  const rows = await tx.textVersion.findMany({ where: { ...owner, ...isUnsaved }, select: { markdown: true } })
   return rows.map(({ markdown }) => markdown)
 }
 

@@ -105,10 +105,10 @@ it.each([saveNotesDraft, publishNotes])(
   },
 )
 
-it('warns editors of a takeaway that was hidden after they saved it', async () => {
+it('warns editors of a takeaway that was hidden after they quoted it', async () => {
   const { eventId, organizer, say, hide, organizerActor } = await aClosingRound()
   await say('Rudeness')
-  accepted(await saveNotesDraft(organizer, eventId, { markdown: '- Rudeness', revision: 1 }))
+  accepted(await saveNotesDraft(organizer, eventId, { markdown: '- We spoke of rudeness', revision: 1 }))
   await hide()
   const { hiddenWords, missing } = await organizerActor()
   expect([hiddenWords, missing.map(textOfMissingItem)]).toEqual([['Rudeness'], ['Clocks']])

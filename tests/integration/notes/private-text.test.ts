@@ -58,11 +58,6 @@ const withVersions = async () => `${await forReaders()}${JSON.stringify(await db
 const withdrawals: [string, string, (draft: Draft) => Promise<void>][] = [
   ['takeaway is withdrawn', 'I will quit in March', ({ send, zora }) => send({ type: 'remove-takeaway' }, zora)],
   [
-    'takeaway is replaced',
-    'I will quit in March',
-    ({ send, zora }) => send({ type: 'set-takeaway', text: 'Fine' }, zora),
-  ],
-  [
     'note is hidden',
     'The cellar is *damp*',
     ({ send, noteId }) => send({ type: 'hide', what: 'line', targetId: noteId }),
@@ -82,27 +77,33 @@ const withdrawals: [string, string, (draft: Draft) => Promise<void>][] = [
 ]
 const wordOf = (text: string) => /quit|cellar|Fraud/.exec(text)?.[0] ?? text
 
-it.each(withdrawals)('refuses a saved draft whose %s, until the button is pressed', async (_, text, withdraw) => {
-  const draft = await aDraft()
-  const { eventId, organizer, moderator, member, write, organizerActor, notes } = draft
-  accepted(await write(saveNotes))
-  await withdraw(draft)
+it.each(withdrawals)(
+  'refuses a draft that gets an item back after its %s, until the button is pressed',
+  async (_, text, withdraw) => {
+    const draft = await aDraft()
+    const { eventId, organizer, moderator, member, write, organizerActor, notes } = draft
+    accepted(await write(saveNotes))
+    const whole = await draft.draft()
+    await withdraw(draft)
+    expect(await draft.draft()).not.toContain(wordOf(text))
+    accepted(await write(saveNotes, { markdown: whole }))
 
-  expect(await organizerActor()).toMatchObject({ unpublishable: { items: [text] }, partlyQuoted: [] })
-  const { markdown, revision } = await notes()
-  const byApi = await runNotesAction(organizer, eventId, { action: 'publish', markdown, revision })
-  for (const refused of [byApi, await write(shareNotes)])
-    expect(refused).toMatchObject({ failure: { code: 'private-text', message: expect.stringContaining(text) } })
+    expect(await organizerActor()).toMatchObject({ unpublishable: { items: [text] }, partlyQuoted: [] })
+    const { markdown, revision } = await notes()
+    const byApi = await runNotesAction(organizer, eventId, { action: 'publish', markdown, revision })
+    for (const refused of [byApi, await write(shareNotes)])
+      expect(refused).toMatchObject({ failure: { code: 'private-text', message: expect.stringContaining(text) } })
 
-  expect(codeOf(await removeUnpublishableFromNotes(member, eventId))).toBe('not-your-notes')
-  accepted(await runNotesAction(moderator, eventId, { action: 'remove-private-text' }))
-  accepted(await removeUnpublishableFromNotes(moderator, eventId))
-  expect((await notes()).revision).toBe(revision + 1)
+    expect(codeOf(await removeUnpublishableFromNotes(member, eventId))).toBe('not-your-notes')
+    accepted(await runNotesAction(moderator, eventId, { action: 'remove-private-text' }))
+    accepted(await removeUnpublishableFromNotes(moderator, eventId))
+    expect((await notes()).revision).toBe(revision + 1)
 
-  accepted(await write(publishNotes))
-  expect(await forReaders()).toContain('Book the room')
-  expect(await forReaders()).not.toContain(wordOf(text))
-})
+    accepted(await write(publishNotes))
+    expect(await forReaders()).toContain('Book the room')
+    expect(await forReaders()).not.toContain(wordOf(text))
+  },
+)
 
 it.each(withdrawals)('takes an item out of published notes when its %s, for good', async (_, text, withdraw) => {
   const draft = await aDraft()

@@ -1,172 +1,141 @@
 import { expect, it } from 'vitest'
+import { publishNotes, shareNotes } from '#domains/notes/editing/commands'
 import { readTakenBackTexts } from '#domains/notes/store'
-import { newOffersOf } from '#domains/notes/text/rules-board-offers'
-import { textOfMissingItem, withMissingItems } from '#domains/notes/text/rules-missing-board-items'
 import { containsAny } from '#domains/notes/text/rules-text-matching'
-import { deletePersonAsOrganizer } from '#domains/privacy/commands'
 import { db } from '#lib/db/client'
-import { accepted } from '#tests/integration/support/board'
+import { accepted, codeOf, run } from '#tests/integration/support/board'
 import { runDueJobs } from '#tests/support/community/due-jobs'
-import { aRunningMeeting } from './drafted-meeting.ts'
+import { aDraftWithTypos, typos, withTyposMended } from './taken-notes.ts'
 
-const vendor = 'Our vendor is the problem'
-const nothing = { fresh: [], leftOut: [], warned: [] }
+const [old] = typos.takeaway
+const nothing = { fresh: [], leftOut: [] }
 
-/** The saved notes have Zora's closing takeaway, unless `edit` changes that. */
-async function savedWith(takeaway: string, edit = (markdown: string) => markdown) {
-  const meeting = await aRunningMeeting()
-  const { send, zora, draft, organizerActor } = meeting
-  const say = (text: string) => send({ type: 'set-takeaway', text }, zora)
-  await meeting.close()
-  await say(takeaway)
-  await meeting.save(edit(await draft()))
-
-  const editor = async () => {
-    const { missing, hiddenWords } = await organizerActor()
-    const fresh = newOffersOf(await draft(), missing)
-    const leftOut = missing.filter((offer) => !fresh.includes(offer))
-    return { fresh: fresh.map(textOfMissingItem), leftOut: leftOut.map(textOfMissingItem), warned: hiddenWords }
-  }
-  const addAll = async () => meeting.save(withMissingItems(await draft(), (await organizerActor()).missing))
-  const rewriteAction = async (text: string) => {
-    const { id: lineId } = await db().line.findFirstOrThrow({ where: { kind: 'action' } })
-    await send({ type: 'reopen' })
-    await send({ type: 'edit-line', lineId, kind: 'action', text })
-  }
-  return { ...meeting, say, editor, addAll, rewriteAction }
+/** The saved draft has Zora's closing takeaway, unless `edit` changes that. */
+async function aSavedDraft(edit = (markdown: string) => markdown) {
+  const meeting = await aDraftWithTypos()
+  await meeting.edit(edit)
+  const say = (text: string) => meeting.send({ type: 'set-takeaway', text }, meeting.zora)
+  return { ...meeting, say }
 }
 
 it.each([
-  ['rewritten', vendor, ['Set a budget'], true],
-  ['rewritten twice', vendor, ['Ask around', 'Set a budget'], true],
-  ['shortened', 'Measure first, then decide', ['Measure first'], true],
-  ['extended', 'Measure first.', ['Measure first, then decide'], false],
-  ['extended, then rewritten', 'Measure first', ['Measure first, then decide', 'Set a budget'], true],
-  ['rewritten, then extended', 'Measure first', ['Set a budget', 'Always measure first'], false],
-  ['given other punctuation', 'Dont guess, measure', ['Don’t guess: measure!'], false],
-])('offers a takeaway that was %s, also after another save', async (_, old, texts, isWarned) => {
-  const { say, editor, save, draft, addAll } = await savedWith(old)
-  const warned = isWarned ? [old] : []
+  ['rewritten', ['Set a *budget*'], 'Set a \\*budget\\*'],
+  ['rewritten twice', ['Ask around', 'Set a budget'], 'Set a budget'],
+  ['shortened', ['i am quiting my job'], 'i am quiting my job'],
+  ['extended', [`${old}, sadly`], `${old}, sadly`],
+  ['corrected', ['I am quitting my job at Globex'], 'I am quitting my job at Globex'],
+  ['changed back', ['Set a budget', old], old],
+])('gives a saved draft the new words of a takeaway that was %s', async (_, texts, written) => {
+  const { say, offers, draft, write, organizerActor } = await aSavedDraft(withTyposMended)
+  const before = await draft()
 
   for (const text of texts) await say(text)
-  await save(`${await draft()}\n\nThanks, all.`)
-  expect(await editor()).toEqual({ fresh: texts.slice(-1), leftOut: [], warned })
 
-  await addAll()
-  expect(await editor()).toEqual({ ...nothing, warned })
+  expect(await draft()).toBe(before.replace(typos.takeaway[1], written))
+  expect(await offers()).toEqual(nothing)
+  expect((await organizerActor()).hiddenWords).toEqual([])
+  accepted(await write(publishNotes))
 })
 
-it.each([
-  ['changed back', ['Set a budget', vendor]],
-  ['put in capitals', [vendor.toUpperCase()]],
-])('says nothing of a takeaway that was %s, and leaves it out once it is cut', async (_, texts) => {
-  const { say, editor, save, draft } = await savedWith(vendor)
+it('follows two changes that come before the notes hear of the first', async () => {
+  const { eventId, zora, draft } = await aSavedDraft()
+  const before = await draft()
 
-  for (const text of texts) await say(text)
-  expect(await editor()).toEqual(nothing)
+  for (const text of ['Ask around', 'Set a budget'])
+    accepted(await run(zora.claim, eventId, { type: 'set-takeaway', text }))
+  await runDueJobs()
 
-  await save((await draft()).replace(vendor, ''))
-  expect(await editor()).toEqual({ ...nothing, leftOut: texts.slice(-1) })
+  expect(await draft()).toBe(before.replace(old, 'Set a budget'))
 })
 
-it.each(['Set a budget', 'Our vendor'])(
-  'still offers “%s” once the old words are removed and deleted',
-  async (text) => {
-    const { say, editor, save, draft, notes } = await savedWith('Our vendor, sadly')
-    await say(text)
+it('refuses to publish the old words, keeps none of them, and lets the author take back the new ones', async () => {
+  const { zora, say, send, draft, notes, write } = await aSavedDraft()
+  const markdown = await draft()
+  await say('Set a budget')
 
-    await save((await draft()).replace('Our vendor, sadly', ''))
+  expect(JSON.stringify(await notes())).not.toContain('Globex')
+  expect(codeOf(await write(publishNotes, { markdown }))).toBe('private-text')
 
-    expect(await editor()).toEqual({ ...nothing, fresh: [text] })
-    expect(JSON.stringify(await notes())).not.toContain('sadly')
+  await send({ type: 'remove-takeaway' }, zora)
+  expect(await draft()).not.toContain('budget')
+})
+
+it('keeps a takeaway under Left out if it was cut before it changed', async () => {
+  const { say, offers } = await aSavedDraft((markdown) => markdown.replace(`- ${old}`, ''))
+
+  await say('Set a budget')
+
+  expect(await offers()).toEqual({ ...nothing, leftOut: ['Set a budget'] })
+})
+
+it.each([old, 'Bring tea'])(
+  'lets no guest rewrite their line to an organizer’s and delete that (%s)',
+  async (other) => {
+    const { zora, say, send, draft } = await aSavedDraft(() => `- We meet upstairs\n- ${other}`)
+
+    await say('We meet upstairs')
+    await send({ type: 'remove-takeaway' }, zora)
+
+    expect(await draft()).toMatch(/^- We meet upstairs/)
+    expect(await draft()).not.toContain('Globex')
   },
 )
 
-it.each([
-  [vendor, ''],
-  ['Yes', 'Most said yes to more'],
-])('keeps “%s” under Left out if it was cut before it changed', async (old, instead) => {
-  const { say, editor } = await savedWith(old, (markdown) => markdown.replace(old, instead))
+it('offers the new words if someone else has the old ones too', async () => {
+  const { zora, send, edit, offers, draft } = await aDraftWithTypos()
+  await send({ type: 'set-takeaway', text: old })
+  await edit((markdown) => markdown)
+
+  await send({ type: 'set-takeaway', text: 'Set a budget' }, zora)
+
+  expect(await draft()).toContain(old)
+  expect(await offers()).toEqual({ ...nothing, fresh: ['Set a budget'] })
+})
+
+it('points out the old words inside an editor’s sentence, and keeps them out of emails', async () => {
+  const quote = `During the closing round somebody suddenly told everyone ${old} and left`
+  const { eventId, say, organizerActor } = await aSavedDraft((markdown) => markdown.replace(old, quote))
 
   await say('Set a budget')
 
-  expect(await editor()).toEqual({ ...nothing, leftOut: ['Set a budget'] })
+  expect((await organizerActor()).partlyQuoted).toEqual([old])
+  expect(containsAny(quote, await readTakenBackTexts(db(), eventId))).toBe(true)
 })
 
-it('keeps a cut takeaway under Left out if only another note of the board has its words', async () => {
-  const { send, rooms, say, editor, save, draft } = await savedWith(vendor, (markdown) => markdown.replace(vendor, ''))
-  await send({ type: 'add-topic-takeaway', topicId: rooms, text: `I doubt ${vendor}` })
-  await save(`${await draft()}\n\nI doubt ${vendor}`)
+it('rewrites an action that was edited after reopening, and keeps its owner', async () => {
+  const { send, draft } = await aSavedDraft()
+  const { id: lineId } = await db().line.findFirstOrThrow({ where: { kind: 'action' } })
 
-  await say('Set a budget')
+  await send({ type: 'reopen' })
+  await send({ type: 'edit-line', lineId, kind: 'action', text: 'Find a hall' })
 
-  expect(await editor()).toEqual({ ...nothing, leftOut: ['Set a budget'] })
-})
-
-it('leaves out the new words once they were added and cut', async () => {
-  const { say, editor, save, draft, addAll } = await savedWith(vendor)
-  await say(`${vendor}, sadly`)
-  const without = await draft()
-
-  await addAll()
-  await save(without)
-
-  expect(await editor()).toEqual({ ...nothing, leftOut: [`${vendor}, sadly`] })
-})
-
-it('finds the old words inside an editor’s sentence', async () => {
-  const { say, editor } = await savedWith(vendor, (markdown) => markdown.replace(vendor, `Some say ${vendor} here`))
-
-  await say('Set a budget')
-
-  expect(await editor()).toEqual({ fresh: ['Set a budget'], leftOut: [], warned: [vendor] })
-})
-
-it('offers an action that was edited after reopening, even under a reworded heading', async () => {
-  const { rewriteAction, close, editor } = await savedWith(vendor, (markdown) => markdown.replace('Rooms', 'Venues'))
-
-  await rewriteAction('Book the hall')
-  await close()
-
-  expect(await editor()).toEqual({ fresh: ['Book the hall'], leftOut: [], warned: ['Book the room'] })
-})
-
-it('stores no old words that the notes lack', async () => {
-  const { rewriteAction, notes } = await savedWith(vendor, () => 'Twelve came.')
-
-  await rewriteAction('Book the hall')
-
-  expect((await notes()).takenBack).toEqual([])
-})
-
-it('keeps the old words out of emails, except inside another note of the board', async () => {
-  const { eventId, say, editor } = await savedWith('The room')
-
-  await say('Set a budget')
-
-  const withdrawn = await readTakenBackTexts(db(), eventId)
-  expect(['The room', 'Book the room'].map((text) => containsAny(text, withdrawn))).toEqual([true, false])
-  expect((await editor()).warned).toEqual(['The room'])
-})
-
-it('warns of the first words of an extended takeaway once its author is erased with their texts', async () => {
-  const { organizer, say, editor } = await savedWith(vendor)
-  await say(`${vendor}, sadly`)
-  const { id: personId, email } = await db().person.findFirstOrThrow({ where: { name: 'Zora' } })
-
-  accepted(await deletePersonAsOrganizer(organizer, { personId, email, words: true }))
-  await runDueJobs()
-
-  expect((await editor()).warned).toEqual([vendor])
-  expect(JSON.stringify(await db().notes.findMany())).not.toContain('sadly')
+  expect(await draft()).toContain('### Actions\n\n- Find a hall (Zora)\n')
 })
 
 it('keeps nothing of the old words in a draft that no one has saved', async () => {
-  const { send, close, notes } = await aRunningMeeting()
-  await close()
+  const { zora, send, notes } = await aDraftWithTypos()
 
-  for (const text of [vendor, 'Set a budget']) await send({ type: 'set-takeaway', text })
+  await send({ type: 'set-takeaway', text: 'Set a budget' }, zora)
 
-  expect((await notes()).markdown).toContain('Set a budget')
-  expect(JSON.stringify(await notes())).not.toContain(vendor)
+  expect(await notes()).toMatchObject({ markdown: expect.stringContaining('Set a budget'), fromBoard: true })
+  expect(JSON.stringify(await notes())).not.toContain('Globex')
+})
+
+it.each([
+  ['published', publishNotes],
+  ['shared', shareNotes],
+])('refuses to rewrite a line of %s notes, but no later one', async (_, command) => {
+  const { eventId, zora, noteId, send, write, draft } = await aDraftWithTypos()
+  accepted(await write(command))
+  const before = await draft()
+
+  const corrected = { type: 'set-takeaway', text: typos.takeaway[1] } as const
+  expect(codeOf(await run(zora.claim, eventId, corrected))).toBe('in-the-notes')
+  for (const text of ['A late one', 'A later one']) await send({ type: 'set-takeaway', text })
+  await send({ type: 'set-takeaway', text: old }, zora)
+
+  await send({ type: 'reopen' })
+  const edit = { type: 'edit-line', lineId: noteId, kind: 'note', text: typos.note[1] } as const
+  expect(codeOf(await run(zora.claim, eventId, edit))).toBe('in-the-notes')
+  expect(await draft()).toBe(before)
 })

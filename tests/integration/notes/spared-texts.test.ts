@@ -86,11 +86,11 @@ it('doesn’t spare it where the note is only the start of other words', async (
   })
 })
 
-it('spares neither a hidden name nor a text that was taken back', async () => {
+it('spares a text that was taken back too, but no hidden name', async () => {
   const read = await publishWithHidden('Cheap watches')
   const { boardId } = await db().line.findFirstOrThrow()
   await db().participant.create({ data: { boardId, id: newId(), name: 'Monthly', hidden: true, joinedAt: new Date() } })
   await db().notes.updateMany({ data: { takenBack: ['We test restores'] } })
 
-  expect((await read()).warned).toEqual(['Monthly', 'We test restores'])
+  expect((await read()).warned).toEqual(['Monthly'])
 })

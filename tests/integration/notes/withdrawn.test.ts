@@ -63,10 +63,9 @@ describe.each(['hidden', 'taken back'] as const)('a takeaway that was %s', (how)
     await meeting.save(meeting.typed.markdown)
     await meeting[how]()
     await meeting.save('Shorter')
-    expect(await meeting.versions()).toEqual([
-      'Shorter',
-      expect.stringMatching(/^My intro(?!.*insult).*Book the room/s),
-    ])
+    const rest = expect.stringMatching(/^My intro(?!.*insult).*Book the room/s)
+    // The site saved a version of its own when the takeaway left.
+    expect(await meeting.versions()).toEqual(['Shorter', rest, rest])
   })
 })
 

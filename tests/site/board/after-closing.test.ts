@@ -73,7 +73,7 @@ it('drafts the topics in the order of their discussion, and the takeaways withou
   expect(await draft()).not.toContain('rude')
 })
 
-it('doesn’t publish an edited draft until a sentence that was taken back is removed from it', async () => {
+it('takes a removed sentence out of an edited draft, and doesn’t publish it if an editor puts it back', async () => {
   const { organizer, board, lineId, draft } = await aClosedBoard()
   const visitor = await aPlainPage()
   const editor = `/organize/events/${board.id}/notes?edit=1`
@@ -83,8 +83,12 @@ it('doesn’t publish an edited draft until a sentence that was taken back is re
   organizer.find<HTMLTextAreaElement>('textarea[name=markdown]').value += '\n\nWritten down by **the organizer**.'
   await organizer.press('Save draft')
 
-  // The review is open by now.
   await board.moderate({ type: 'remove-line', lineId })
+  await expect.poll(draft).not.toContain('Bound every queue')
+
+  await organizer.goto(editor)
+  organizer.find<HTMLTextAreaElement>('textarea[name=markdown]').value += '\n\nBound every queue'
+  await organizer.press('Save draft')
   await decide(organizer, 'Everyone on the web')
   expect(organizer.text()).toContain('Nothing was published or shared just now: these notes have')
   expect(organizer.text()).toMatch(/Hidden or taken back on the board:\W*Bound every queue/)

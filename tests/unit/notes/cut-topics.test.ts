@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { MissingBoardItems } from '#components/notes/missing-board-items.tsx'
 import type { DraftTopic } from '#domains/notes/text/rules'
-import { boardOffersOf, idOfItem, idsOfItemsIn, newOffersOf } from '#domains/notes/text/rules-board-offers'
+import { boardOffersOf, idOfItem, idsAddedWith, newOffersOf } from '#domains/notes/text/rules-board-offers'
 import { withMissingItems } from '#domains/notes/text/rules-missing-board-items'
 
 const aTopic = (title: string, texts: string[]): DraftTopic => ({
@@ -47,7 +47,11 @@ it('leaves out a topic that the open editor has added and cut', () => {
 it('takes merged topics with the one that they are in', () => {
   const topics = [{ ...aTopic('Tea', ['Brew']), mergedIds: ['Mate'] }]
 
-  expect(idsOfItemsIn('## Tea', { topics, closing: [] })).toEqual(['Tea', 'Mate'])
+  expect(boardOffersOf('', { topics, closing: [] }, new Set()).map(idsAddedWith).at(-1)).toEqual([
+    'Brew',
+    'Tea',
+    'Mate',
+  ])
 })
 
 it('offers Add all only if its result can be saved', () => {

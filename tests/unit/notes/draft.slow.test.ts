@@ -224,7 +224,7 @@ describe('the draft of the notes', () => {
     const lines = [{ kind: 'note' as const, text }]
     const { tree } = renderMarkdownOrThrow(buildNotesDraftMarkdown([aTopic({ discussedOrder: 1, lines })]))
     expect(elements(tree, 'a').map((link) => link.properties.href)).toEqual([
-      'https://example.org/Foo%5F%28bar%29',
+      'https://example.org/Foo_(bar)',
       'https://example.org/b?c=d&e=f#g',
     ])
   })

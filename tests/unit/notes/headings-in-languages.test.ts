@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest'
-import { buildWithdrawnLineFilters } from '#domains/notes/editing/rules'
 import { buildNotesDraftMarkdown, closingTextsOf, type DraftTopic } from '#domains/notes/text/rules'
+import { makeOlderTextFilter } from '#domains/notes/text/rules-gone-items'
 import { withMissingItems } from '#domains/notes/text/rules-missing-board-items'
 import { topicSectionsOf } from '#domains/notes/topics/rules'
 import { findActionItems } from '#domains/notes/topics/rules-action-items'
@@ -65,9 +65,9 @@ describe.each(languageCodes)('after a switch, a draft in %s', (language) => {
   it('gets missing items under the headings that it has', () => {
     const draft = draftBeforeSwitch()
     const added = withMissingItems(draft, [
-      { topic: discussed, line: { kind: 'action', text: 'νέο' } },
-      { topic: null, line: { kind: 'takeaway', text: 'άλλο' } },
-      { topic: { ...left, title: 'Δέλτα' }, line: null },
+      { board, topic: discussed, line: { kind: 'action', text: 'νέο' } },
+      { board, topic: null, line: { kind: 'takeaway', text: 'άλλο' } },
+      { board, topic: { ...left, title: 'Δέλτα' }, line: null },
     ])
     expect(added.match(/^#.*/gm)).toEqual(draft.match(/^#.*/gm))
     expect(findActionItems(added)).toHaveLength(2)
@@ -75,7 +75,13 @@ describe.each(languageCodes)('after a switch, a draft in %s', (language) => {
 
   it('has no line that counts as withdrawn', () => {
     const draft = draftBeforeSwitch()
-    expect(buildWithdrawnLineFilters(board, { drafts: [draft], hidden: [], saved: '' }).fromTyped(draft)).toBe(draft)
+    const texts = board.topics.flatMap(({ title, merged = [], questions = [], lines }) => [
+      ...[title, ...merged, ...questions],
+      ...lines.map(({ text }) => text),
+    ])
+    const items = [...texts, ...closingTextsOf(board)].map((text) => ({ id: text, text, isGone: false }))
+
+    expect(makeOlderTextFilter({ items }, '', [{ markdown: draft, fromBoard: true }])(draft)).toBe(draft)
   })
 })
 

@@ -44,11 +44,13 @@ it('offers nothing to the board’s own draft, and gives that draft to notes tha
 })
 
 it('offers words that the notes only have inside other words', () => {
-  expect(missing('## Raft in production\n\n- It was not a good hour\n- Start small teams')).toEqual(missing(''))
+  expect(missing('## Raft in production\n\n- Nobody would call it a good hour\n- Start small teams')).toEqual(
+    missing(''),
+  )
 })
 
-it('recognizes edited text, but not a short one inside a sentence', () => {
-  const found = missing('### 1. RAFT\n\nAll said: **a good** hour. Yes, and yes to gossip.\n\n- [x] Read it, everyone')
+it('recognizes mended text, but not one inside a sentence', () => {
+  const found = missing('### 1. RAFT\n\nA **god** hour!\n\nYes, and yes to gossip.\n\n- [x] Read it (everyone)')
   expect(missing('').filter((text) => !found.includes(text))).toEqual(['Raft', 'Read it', 'A good hour'])
 })
 

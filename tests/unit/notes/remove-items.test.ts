@@ -2,17 +2,14 @@ import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { separateUnpublishable } from '#domains/notes/rules-unpublishable'
 import { buildNotesDraftMarkdown, type DraftLine, type DraftTopic } from '#domains/notes/text/rules'
-import { namesAfter, spellingsOf, withoutOwnerNames } from '#domains/notes/text/rules-owner-names'
 import { wholeItemKeyOf } from '#lib/text/find-in-markdown'
 
 function without(markdown: string, gone: string[], visible: string[] = []) {
-  const states = new Map([
-    ...gone.map((text) => [wholeItemKeyOf(text), 'gone'] as const),
-    ...visible.map((text) => [wholeItemKeyOf(text), 'visible'] as const),
-  ])
+  const items = visible.map((text) => ({ id: text, text, isGone: false }))
+  const isGoneWording = (key: string) => gone.map(wholeItemKeyOf).includes(key)
   const { rest, found } = separateUnpublishable(
     { markdown, extras: { photos: [], slidesUrl: null } },
-    { joinUrl: null, stateOf: (key) => states.get(key) },
+    { joinUrl: null, board: { items, isGoneWording } },
   )
   return { markdown: rest.markdown.trim(), items: found.items }
 }
@@ -88,40 +85,4 @@ it.each([
   ['## Tea\n\n### Decisions\n\n---', []],
 ])('leaves %s alone', (markdown, visible) => {
   expect(without(markdown, ['Kafka', 'Links', '---'], visible)).toEqual({ markdown, items: [] })
-})
-
-it.each(['Mia Member', 'Member, Mia (she)', '*Mia* <b>', 'https://example.org/buy_now'])(
-  'finds and removes the name %s after its action',
-  (owner) => {
-    for (const due of [{}, { due: '2027-05-04' }]) {
-      const action: DraftLine = { kind: 'action', text: 'Read https://example.org/Lean_(coffee)~x *now*', ...due }
-      const named = draftOf([aTopic('Docs', [{ ...action, owner }])])
-
-      for (const names of [spellingsOf(owner), namesAfter(action.text, named)])
-        expect(withoutOwnerNames(named, [{ texts: [action.text], names }])).toBe(draftOf([aTopic('Docs', [action])]))
-    }
-  },
-)
-
-it('removes a name after an action that an editor has added to, and no name that was typed', () => {
-  const typed = [
-    '- Mia knows docs (Mia)',
-    '- [ ] Buy milk (Mia)',
-    '- [ ] Write the doc (Bo)',
-    '- Write the doc with Mia',
-  ]
-  const notes = (name: string) => [`- [x] Write the doc this week${name}, done`, ...typed].join('\n')
-
-  expect(withoutOwnerNames(notes(' (Mia)'), [{ texts: ['Write the doc'], names: ['Mia'] }])).toBe(notes(''))
-})
-
-it('removes a name after an action whose typo an editor has fixed, unless the action is still there too', () => {
-  const actions = [{ texts: ['Wirte the doc'], names: ['Mia'] }]
-
-  expect(withoutOwnerNames('- Write the doc (Mia)\n- Buy milk (Mia)', actions)).toBe(
-    '- Write the doc\n- Buy milk (Mia)',
-  )
-  expect(withoutOwnerNames('- Read the doc (Mia)\n- Wirte the doc (Mia)', actions)).toBe(
-    '- Read the doc (Mia)\n- Wirte the doc',
-  )
 })

@@ -53,7 +53,7 @@ import {
   topicStartedEventOf,
   withoutUnavailableNextTopic,
 } from './discussion.ts'
-import { editLine, editTopic } from './edits.ts'
+import { editLine, editTopic, rewritesLineIn } from './edits.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { letIn, recordArrival } from './let-in.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withModeratorLogEntry } from './moderator-log.ts'
@@ -87,6 +87,8 @@ type ParticipantActor = {
   standIn?: ActingModeratorFacts
   sources?: Sources
   office?: ReadonlySet<Id>
+  /** The lines that shared or published notes have taken. */
+  withReaders?: ReadonlySet<Id> | undefined
   /** The sender's browser, if they are known only by their seat. */
   seatBrowser?: string | null
   byRsvpLink?: boolean
@@ -134,6 +136,8 @@ function decideParticipantCommand(
   if (refusedByServer) return refuse(refusedByServer)
 
   const events = eventsOfAcceptedCommand(known, command, by, at)
+  if (events.some((event) => rewritesLineIn(by.withReaders, board, event))) return refuse('in-the-notes')
+
   const exceedsRole =
     isOnlyActingModerator(known, by.id) &&
     !by.appointed &&

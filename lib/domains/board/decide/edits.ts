@@ -1,6 +1,6 @@
 import type { BoardEvent } from '#domains/board/model/board-events'
 import type { BoardCommand } from '#domains/board/model/schema'
-import type { Board } from '#domains/board/model/state'
+import type { Board, Id } from '#domains/board/model/state'
 import { editedTextOf } from '#domains/board/rules/after-meeting'
 
 // An edit changes only what it sends.
@@ -21,4 +21,8 @@ export function editLine(board: Board, command: CommandOf<'edit-line'>, at: numb
   const { lineId, kind, text, ownerId = saved?.ownerId, due = saved?.due } = command
 
   return [{ type: 'line-edited', lineId, kind, text, ...(ownerId && { ownerId }), ...(due && { due }), at }]
+}
+
+export function rewritesLineIn(ids: ReadonlySet<Id> | undefined, board: Board, event: BoardEvent): boolean {
+  return event.type === 'line-edited' && !!ids?.has(event.lineId) && board.lines.get(event.lineId)?.text !== event.text
 }

@@ -80,6 +80,10 @@ export const refusalMessages = perLanguage(
       'not-introduced': ['conflict', t('No one has offered to introduce this topic.')],
 
       'hidden-by-moderator': ['conflict', t('A moderator hid this, so you can’t change it.')],
+      'in-the-notes': [
+        'conflict',
+        t('The notes are already out, so you can’t change this. You can still take it back.'),
+      ],
 
       'not-parked': ['conflict', t('This topic isn’t parked.')],
       'not-finished': ['conflict', t('This topic isn’t marked as discussed.')],

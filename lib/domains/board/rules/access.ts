@@ -50,7 +50,7 @@ const ACCESS = {
   'drop-topic': { by: 'moderators', logged: true, closed: true, anytime: true, canceled: true },
   'carry-topic': { by: 'moderators', logged: true, closed: true, anytime: true, canceled: true },
   rate: { by: 'participants', closed: true },
-  'set-takeaway': { by: 'participants', closed: true },
+  'set-takeaway': { by: 'participants', closed: true, locksEvent: true },
   'remove-takeaway': { by: 'participants', closed: true, resting: true, locksEvent: true },
   'add-topic-takeaway': { by: 'participants', closed: true },
   'change-name': { by: 'participants', closed: true },
@@ -104,7 +104,7 @@ const ACCESS = {
   'call-on': { by: 'table' },
 
   'add-line': { by: 'participants' },
-  'edit-line': { by: 'participants' },
+  'edit-line': { by: 'participants', locksEvent: true },
   'remove-line': { by: 'participants', closed: true, resting: true, locksEvent: true },
 
   // Only for those who read private notes: write/command-batch.ts checks that.

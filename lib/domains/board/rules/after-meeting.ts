@@ -89,13 +89,13 @@ export function checkAddTopicTakeaway(situation: Situation, topicId: Id, now: In
   return checkNotHidden(topic) ?? checkRoomForLine(situation)
 }
 
-/** The only line that `remove-line` takes off a closed board is one's own takeaway of a topic. */
+/** On a closed board, `remove-line` is only for authors, and only while takeaways are open. */
 export function checkRemoveLineAfterClosing(
   board: Closing,
   line: ReturnType<Situation['line']>,
   now: Instant,
 ): RefusalCode | null {
-  if (!line?.mine || line.kind !== 'takeaway' || line.closing) return 'board-closed'
+  if (!line?.mine || line.closing) return 'board-closed'
 
   return checkClosingRoundOpen(board, now) ? 'board-closed' : checkNotHidden(line)
 }

@@ -14,7 +14,7 @@ import {
   readQuorumParticipants,
   tryLockBoard,
 } from '#domains/board/store/read'
-import { saveTakenBackTexts } from '#domains/board/store/taken-back'
+import { readIdsWithReaders, saveTakenBackTexts } from '#domains/board/store/taken-back'
 import { type CommandLogEntry, saveBoard } from '#domains/board/store/write'
 import { lockEvent } from '#domains/events/store'
 import { createBoardIfMissing } from '#domains/site/store-create-board'
@@ -60,6 +60,7 @@ export async function runCommandBatch(
     ...(timeUp && { room: await readQuorumParticipants(tx, boardId, participantsConnectedLocally(boardId)) }),
     ...(hasCommand('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
     ...(hasCommand('remove-participant') && { office: await readEventModerators(tx, boardId) }),
+    ...(['set-takeaway', 'edit-line'].some(hasCommand) && { withReaders: await readIdsWithReaders(tx, boardId) }),
   })
 
   const refs = earlierTopicRefsOf(requests, found.board)
@@ -131,7 +132,7 @@ async function saveCommandBatch(tx: Tx, boardId: Id, batch: CommandBatch): Promi
   if (entries.length === 0) return
 
   await saveBoard(tx, boardId, before, board, entries)
-  await saveTakenBackTexts(tx, boardId, { before, after: board }, entries)
+  await saveTakenBackTexts(tx, boardId, before, board)
   if (entries.some(({ type }) => type === 'start-over')) await clearRehearsalNotes(tx, boardId)
 
   for (const { personId, act, what } of auditEntries)

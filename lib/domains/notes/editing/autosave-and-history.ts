@@ -1,8 +1,8 @@
 import type { Root } from 'hast'
-import { readBoardNotes, readModeratorHiddenTexts } from '#domains/notes/store'
-import { erasedOwners, readOwnedActions } from '#domains/notes/store-owned-actions'
+import { readNameFilter } from '#domains/notes/owner-names'
+import { readModeratorHiddenTexts } from '#domains/notes/store'
 import { markItemsTaken } from '#domains/notes/store-taken-items'
-import { withoutOwnerNames } from '#domains/notes/text/rules-owner-names'
+import { withoutLinesQuoting } from '#domains/notes/text/rules-text-matching'
 import { addLinksToLibraryEntries } from '#domains/notes/topics/queries-library-links'
 import { mayEditLibrary } from '#domains/resources/library/policy'
 import { readEntry } from '#domains/resources/library/store-library-pages'
@@ -11,13 +11,7 @@ import { type Bytes, resizePictureForStorage } from '#domains/site/pictures/quer
 import { createPicture } from '#domains/site/pictures/store'
 import { getSite } from '#domains/site/queries'
 import { keepApart, type MergedText, mergeTexts, type Overlap } from '#domains/site/rules-merge-texts'
-import {
-  compareTexts,
-  type DiffBlock,
-  linesOf,
-  type TextHistory,
-  type VersionItem,
-} from '#domains/site/rules-text-versions'
+import { compareTexts, type DiffBlock, type TextHistory, type VersionItem } from '#domains/site/rules-text-versions'
 import {
   createAutosave,
   deleteAutosaves,
@@ -26,7 +20,6 @@ import {
   markAutosavesSetAside,
   type OwnAutosaves,
   readArrivedSave,
-  readGeneratedNotesDrafts,
   readLatestAutosave,
   readTextAtRevision,
   readTextsAfterRevision,
@@ -43,13 +36,8 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { offsetsAround } from '#lib/time/zone-rules'
 import { t } from '#lib/translation/t'
 import { loadNotesForEditor } from './commands.ts'
-import {
-  type AutosaveInput,
-  buildWithdrawnLineFilters,
-  type SaveIds,
-  type TextRef,
-  type WithdrawnLineFilters,
-} from './rules.ts'
+import { readGoneItemFilter } from './queries-private-text.ts'
+import type { AutosaveInput, SaveIds, TextRef } from './rules.ts'
 
 /** Stores the text that the actor is typing, visible only to them. Never changes the saved text. */
 export async function autosaveText(actor: Actor, ref: TextRef, input: AutosaveInput): Promise<Result<null>> {
@@ -71,8 +59,9 @@ async function storeAutosave(
     const { formId, addedIds } = input
     const arrived = await readArrivedSave(tx, owner, authorId, idsOf(input))
     const revision = Math.max(input.revision, arrived?.revision ?? 0)
-    // A text from before someone was erased would put their name back into the versions.
-    const markdown = revision < notesRevision ? await withoutErasedOwners(tx, owner, input.markdown) : input.markdown
+    // A text from before someone was erased would put their name and words back into the versions.
+    const markdown =
+      revision < notesRevision ? (await readPrivacyFilter(tx, text.value))(input.markdown) : input.markdown
     if (owner.notesId && addedIds) await markItemsTaken(tx, owner.notesId, addedIds)
 
     await deleteAutosaves(tx, authorId, input)
@@ -172,16 +161,20 @@ async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: Text
   return ok({ editorId, owner: { notesId: null, entryId: entry?.id ?? null }, saved: entry?.markdown ?? '' })
 }
 
-/** Builds filters that remove text hidden or withdrawn on the notes' board. Without a board, they do nothing. */
-async function readWithdrawnBoardTextFilters({ owner, saved }: EditableText): Promise<WithdrawnLineFilters> {
-  const eventId = owner?.notesId
-  const board = eventId ? await readBoardNotes(db(), eventId) : null
-  if (!eventId || !board) return { fromTyped: (markdown) => markdown, fromVersion: (markdown) => markdown }
-  const [drafts, hidden] = await Promise.all([
-    readGeneratedNotesDrafts(db(), eventId),
-    readModeratorHiddenTexts(db(), eventId),
-  ])
-  return buildWithdrawnLineFilters(board, { drafts, hidden, saved })
+/** Returns a function that takes the items and names that the board no longer shows out of an older text of its notes. */
+async function readPrivacyFilter(tx: Tx, { owner, saved }: EditableText): Promise<(markdown: string) => string> {
+  if (!owner?.notesId) return (markdown) => markdown
+
+  const withoutItems = await readGoneItemFilter(tx, owner.notesId, saved)
+  const withoutNames = await readNameFilter(tx, owner.notesId)
+  return (markdown) => withoutItems(withoutNames(markdown))
+}
+
+/** An old text also loses the lines that quote what a moderator has hidden, unless the saved text has them. */
+async function withoutHiddenQuotes({ owner, saved }: EditableText, markdown: string): Promise<string> {
+  if (!owner?.notesId) return markdown
+
+  return withoutLinesQuoting(markdown, await readModeratorHiddenTexts(db(), owner.notesId), saved)
 }
 
 /** The versions of a text, and the actor's unsaved autosave. Both are empty unless the actor may edit the text. */
@@ -194,7 +187,7 @@ export async function getTextHistory(actor: Actor, ref: TextRef): Promise<TextHi
   const unsaved = await readLatestAutosave(db(), owner, editorId)
   const typed = unsaved && {
     ...unsaved,
-    markdown: (await readWithdrawnBoardTextFilters(text.value)).fromTyped(unsaved.markdown),
+    markdown: (await readPrivacyFilter(db(), text.value))(unsaved.markdown),
   }
   const resumed = typed?.markdown === saved ? null : typed
   const versions = (await listVersions(db(), owner, editorId)).filter(({ id }) => id !== resumed?.id)
@@ -213,7 +206,9 @@ export async function getTextVersion(
   const { owner, editorId } = text.value
   const found = owner && isId(id) ? await readVersion(db(), owner, editorId, id) : null
   if (!found) return fail('not-found', 'no-such-version', t('We no longer have that version.'))
-  return ok({ ...found, markdown: (await readWithdrawnBoardTextFilters(text.value)).fromVersion(found.markdown) })
+
+  const withoutPrivate = await readPrivacyFilter(db(), text.value)
+  return ok({ ...found, markdown: await withoutHiddenQuotes(text.value, withoutPrivate(found.markdown)) })
 }
 
 /** A typed text with the other editors' `changes` in it. */
@@ -229,37 +224,24 @@ export async function mergeTypedWithSavedText(
   if (!text.ok) return text
   const { owner, saved } = text.value
   const base = owner && (await readTextAtRevision(db(), owner, typed.revision))
-  const { fromTyped, fromVersion } = await readWithdrawnBoardTextFilters(text.value)
-  const mine = await withoutErasedOwners(db(), owner, typed.markdown)
+  const withoutPrivate = await readPrivacyFilter(db(), text.value)
+  const mine = withoutPrivate(typed.markdown).trim()
   // Trimmed like the typed text: a generated draft ends with a line break.
   const theirs = saved.trim()
 
   // A generated draft is empty while its board is reopened. Don't merge it, or the typed text would be deleted.
-  if (base?.fromBoard && saved === '') return ok({ markdown: fromTyped(mine), changes: [], overlaps: [] })
+  if (base?.fromBoard && saved === '') return ok({ markdown: mine, changes: [], overlaps: [] })
   // Without the base, no one knows who changed what.
-  if (!owner || !base) return ok({ ...withoutWithdrawnLines(keepApart(theirs, mine), fromTyped), changes: [] })
+  if (!owner || !base) return ok(mergeOf(keepApart(theirs, mine), []))
 
-  const before = base.markdown.trim()
+  const before = withoutPrivate(base.markdown).trim()
   const merged = mergeTexts(before, theirs, mine, await readTextsAfterRevision(db(), owner, typed.revision))
-  return ok({ ...withoutWithdrawnLines(merged, fromTyped), changes: compareTexts(fromVersion(before), theirs) })
+  return ok(mergeOf(merged, compareTexts(await withoutHiddenQuotes(text.value, before), theirs)))
 }
 
-function withoutWithdrawnLines(merged: MergedText, filter: (text: string) => string): Omit<Merge, 'changes'> {
-  const countKept = (lines: string[]) => filter([...lines, ''].join('\n')).split('\n').length - 1
-  const overlaps = merged.overlaps
-    .map(({ at, saved, mine }) => ({
-      at: countKept(linesOf(merged.text).slice(0, at)),
-      saved,
-      mine: linesOf(filter(mine.join('\n'))),
-    }))
-    .filter(({ saved, mine }) => saved.join('\n').trim() !== mine.join('\n').trim())
-  return { markdown: filter(merged.text), overlaps }
-}
-
-/** Erasing a person also changes the version that a merge starts from, so their name would pass for the editor's own words. */
-async function withoutErasedOwners(tx: Tx, owner: VersionOwner | null, typed: string): Promise<string> {
-  if (!owner?.notesId) return typed
-  return withoutOwnerNames(typed, await readOwnedActions(tx, owner.notesId, erasedOwners, typed))
+function mergeOf({ text, overlaps }: MergedText, changes: DiffBlock[]): Merge {
+  const differing = overlaps.filter(({ saved, mine }) => saved.join('\n').trim() !== mine.join('\n').trim())
+  return { markdown: text, overlaps: differing, changes }
 }
 
 /** Renders a text as its page would, without saving it. */

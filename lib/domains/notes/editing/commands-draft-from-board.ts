@@ -1,9 +1,9 @@
 import { listModeratorEmails } from '#domains/events/store'
 import { enqueueMails } from '#domains/mail/outbox'
 import * as store from '#domains/notes/store'
-import { markItemsTaken, readBoardOffers } from '#domains/notes/store-taken-items'
+import { markChangedItemsTaken, readBoardOffers } from '#domains/notes/store-taken-items'
 import { buildNotesDraftMarkdown, closingTextsOf, type DraftTopic, defaultDraftStyle } from '#domains/notes/text/rules'
-import { idsOfItemsIn, newOffersOf } from '#domains/notes/text/rules-board-offers'
+import { newOffersOf } from '#domains/notes/text/rules-board-offers'
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { deleteVersionsUnlessBeingEdited, saveVersion } from '#domains/site/store-text-versions'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
@@ -55,8 +55,6 @@ export async function redraftAfterDataDeletion(boardId: string): Promise<void> {
 
 async function refreshDraftAndNotify(tx: Tx, boardId: string): Promise<DraftRefresh> {
   const refreshed = await regenerateDraft(tx, boardId, false)
-  await store.deleteUnquotedTakenBackTexts(tx, boardId)
-
   const { meeting, board, written } = refreshed
   // Ask for a review by email only for the first draft. Later drafts replace it without an email.
   if (meeting && board && written === 'first' && board.topics.length > 0)
@@ -124,7 +122,7 @@ export async function regenerateDraft(tx: Tx, eventId: string, startedByEditor: 
   const draft = board ? renderDraft(board.topics, closingTextsOf(board)) : renderDraft([])
   if (!before && !(await store.createNotes(tx, eventId, draft))) return regenerateDraft(tx, eventId, startedByEditor)
 
-  if (board) await markItemsTaken(tx, eventId, idsOfItemsIn(draft.markdown, board))
+  if (board) await markChangedItemsTaken(tx, eventId, '', draft.markdown)
   if (!before) return done('first')
 
   if (!(await store.replaceUntouchedDraft(tx, eventId, draft, await readDatabaseTime(tx)))) return done(null)

@@ -1,87 +1,118 @@
-import { readPrivacy } from '#domains/board/privacy'
 import { lockEvent } from '#domains/events/store'
-import { type Secrets, separateUnpublishable } from '#domains/notes/rules-unpublishable'
+import { readNameFilter, rememberOwnerNames, type Unnaming } from '#domains/notes/owner-names'
 import * as store from '#domains/notes/store'
-import { type GoneTexts, readGoneTexts } from '#domains/notes/store-gone-texts'
-import { type Owners, readOwnedActions, unnamedOwnersOf } from '#domains/notes/store-owned-actions'
+import { type BoardState, itemsOf, readBoardState } from '#domains/notes/store-board-texts'
 import { markItemsNew } from '#domains/notes/store-taken-items'
-import { withoutOwnerNames } from '#domains/notes/text/rules-owner-names'
-import { listOfUnpublishable } from '#domains/notes/view'
-import { rewriteVersions, saveVersion } from '#domains/site/store-text-versions'
+import { addWithdrawnHashes, type WithdrawnWords } from '#domains/notes/store-withdrawn-hashes'
+import { findGoneLines, followBoard, type GoneLine } from '#domains/notes/text/rules-gone-items'
+import { passagesOf } from '#domains/notes/text/rules-passages'
+import type { NotesExtras } from '#domains/notes/view'
+import { readUnsavedTexts, rewriteVersions, saveVersion } from '#domains/site/store-text-versions'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { renderOrPreformat } from '#lib/markdown/preformatted'
 import { renderMarkdown } from '#lib/markdown/render'
+import { wholeItemKeyOf } from '#lib/text/find-in-markdown'
 import { updateNotesWithHistory, versionOwnerOf } from './commands-with-history.ts'
+import { readGoneItemFilter } from './queries-private-text.ts'
 import { recordTakingBack } from './readers-choice.ts'
 
-// The changes that the site makes to saved notes, so that they keep nothing that the board no longer shows.
-
-const render = (markdown: string) => renderOrPreformat(markdown, renderMarkdown)
+// The changes that the site makes to notes, so that they keep nothing that the board no longer shows. Emptied notes are
+// unpublished, which writes to the event, so callers lock the event first.
 
 async function lockAndReadNotes(tx: Tx, eventId: string): Promise<store.SavedNotes | null> {
   await store.lockNotes(tx, eventId)
   return (await store.readEventWithNotes(tx, { id: eventId }))?.notes ?? null
 }
 
-/** Takes the names that a board has stopped showing out of its notes. Notes with readers lose its gone items too. Idempotent. */
+/** Takes the names and items that a board has stopped showing out of its notes. Idempotent. */
 export async function followBoardPrivacy(eventId: string): Promise<void> {
   await transaction(async (tx) => {
-    // Emptied notes are unpublished, which writes to the event.
     await lockEvent(tx, eventId)
-    await removeOwnerNames(tx, eventId, unnamedOwnersOf((await readPrivacy(tx, eventId)).chathamHouse))
-
-    const notes = await lockAndReadNotes(tx, eventId)
-    if (!notes || notes.visibility === 'draft') return
-
-    const gone = await readGoneTexts(tx, eventId, 'taken')
-    await removeUnpublishable(tx, eventId, notes, { gone, joinUrl: null }, null)
+    await removeOwnerNames(tx, eventId)
+    await removeGoneItems(tx, eventId)
   })
 }
 
+/** Removes the names that the board doesn't show from the actions in its notes, and in all their versions. Idempotent. */
+export async function removeOwnerNames(tx: Tx, eventId: string, change: Unnaming = {}): Promise<void> {
+  const notes = await lockAndReadNotes(tx, eventId)
+  if (!notes) return
+
+  await rememberOwnerNames(tx, eventId, change)
+  const withoutNames = await readNameFilter(tx, eventId, change)
+
+  const before = withoutHiddenComments(notes)
+  const markdown = withoutNames(before)
+  if (markdown !== before) await replaceText(tx, eventId, notes, { markdown })
+
+  await rewriteVersions(tx, versionOwnerOf(eventId), withoutNames)
+}
+
+/** Follows a board that has just deleted an erased person's texts, and takes those out of the versions too. */
+export async function removeErasedTexts(tx: Tx, eventId: string): Promise<void> {
+  const erased = await removeGoneItems(tx, eventId)
+  const notes = await lockAndReadNotes(tx, eventId)
+  if (!notes) return
+
+  await rewriteVersions(tx, versionOwnerOf(eventId), await readGoneItemFilter(tx, eventId, notes.markdown, erased))
+}
+
 /**
- * Saves notes without what readers may not get, as a new revision. Returns false if they had nothing of the kind. The
- * caller has locked the event and its notes.
+ * Removes the lines of the items that have gone since the notes took them. The items then no longer count as taken, so a
+ * second run removes nothing. Returns the words that the board had handed over.
  */
-export async function removeUnpublishable(
+export async function removeGoneItems(tx: Tx, eventId: string): Promise<string[]> {
+  const notes = await lockAndReadNotes(tx, eventId)
+  if (!notes) return []
+
+  const board = await readBoardState(tx, eventId)
+  const items = itemsOf(board)
+  const before = withoutHiddenComments(notes)
+  // Readers get no words that an organizer hasn't seen.
+  const { markdown, gone, newIds } = followBoard(before, items, notes.visibility === 'draft')
+  if (markdown !== before) await replaceText(tx, eventId, notes, { markdown })
+
+  // An editor may have added and mended an item without saving yet.
+  const unsaved = await readUnsavedTexts(tx, versionOwnerOf(eventId))
+  const inEditors = board.withdrawn.length > 0 ? unsaved.flatMap((text) => findGoneLines(text, { items })) : []
+  await addWithdrawnHashes(tx, eventId, wordsToHash(board, [...gone, ...inEditors], markdown))
+
+  await markItemsNew(tx, eventId, newIds)
+  await store.settleTakenBackEntries(tx, eventId, board.entries, board.takenIds)
+  return board.withdrawn.map(({ text }) => text)
+}
+
+/** The authors' and the editors' wordings of what has gone. One that the notes still have is someone else's. */
+function wordsToHash({ withdrawn }: BoardState, gone: readonly GoneLine[], markdown: string): WithdrawnWords[] {
+  const kept = new Set(passagesOf(markdown.split('\n')).flatMap(({ readings }) => readings.map(wholeItemKeyOf)))
+  const ofEditors = gone.flatMap(({ written, words, items: [item] }) => {
+    // What a moderator hid or removed can be restored.
+    const id = withdrawn.some((one) => one.id === item?.id) ? null : (item?.id ?? null)
+    return [written, words].map((text) => ({ id, text }))
+  })
+
+  return [...withdrawn.map(({ text }) => ({ id: null, text })), ...ofEditors]
+    .map(({ id, text }) => ({ id, key: wholeItemKeyOf(text) }))
+    .filter(({ key }) => !kept.has(key))
+}
+
+type Content = { markdown: string; extras?: Partial<NotesExtras> }
+
+/** Saves a new revision. A draft that no one has saved goes on following its board, unless an editor asked for this. */
+export async function replaceText(
   tx: Tx,
   eventId: string,
   notes: store.SavedNotes,
-  { gone, joinUrl }: Pick<Secrets, 'joinUrl'> & { gone: GoneTexts | null },
-  authorId: string | null,
-): Promise<boolean> {
-  const content = { ...notes, markdown: withoutHiddenComments(notes) }
-  const { rest, found } = separateUnpublishable(content, { joinUrl, stateOf: gone?.stateOf })
-  if (listOfUnpublishable(found).length === 0) return false
+  { markdown, ...rest }: Content,
+  editorId: string | null = null,
+): Promise<void> {
+  const change = { ...rest, text: renderOrPreformat(markdown, renderMarkdown), now: await readDatabaseTime(tx) }
 
-  const now = await readDatabaseTime(tx)
-  await updateNotesWithHistory(tx, eventId, notes, { text: render(rest.markdown), extras: rest.extras, now }, authorId)
-  // So that Add from the board offers them again if they come back.
-  await markItemsNew(tx, eventId, gone?.idsOf(found.items) ?? [])
+  if (!editorId && (await store.replaceUntouchedDraft(tx, eventId, change.text, change.now)))
+    return saveVersion(tx, versionOwnerOf(eventId), notes, null)
 
-  if (rest.markdown.trim() === '' && (await store.markNotesUnpublished(tx, eventId, now)))
+  await updateNotesWithHistory(tx, eventId, notes, change, editorId)
+  if (markdown.trim() === '' && (await store.markNotesUnpublished(tx, eventId, change.now)))
     await recordTakingBack(tx, null, 'notes-withdrawn', eventId)
-  return true
-}
-
-/** Removes these owners' names after their actions, from an event's notes and all their versions. Idempotent. */
-export async function removeOwnerNames(tx: Tx, eventId: string, owners: Owners): Promise<void> {
-  const notes = await lockAndReadNotes(tx, eventId)
-  const actions = notes ? await readOwnedActions(tx, eventId, owners) : []
-  if (!notes || actions.length === 0) return
-
-  const before = withoutHiddenComments(notes)
-  const after = withoutOwnerNames(before, actions)
-  if (after !== before) await replaceText(tx, eventId, notes, after)
-
-  await rewriteVersions(tx, versionOwnerOf(eventId), (markdown) => withoutOwnerNames(markdown, actions))
-}
-
-/** A draft that no one has saved goes on following its board. */
-async function replaceText(tx: Tx, eventId: string, notes: store.SavedNotes, markdown: string): Promise<void> {
-  const change = { text: render(markdown), now: await readDatabaseTime(tx) }
-
-  if (await store.replaceUntouchedDraft(tx, eventId, change.text, change.now))
-    await saveVersion(tx, versionOwnerOf(eventId), notes, null)
-  else await updateNotesWithHistory(tx, eventId, notes, change, null)
 }

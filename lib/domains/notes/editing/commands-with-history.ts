@@ -1,6 +1,6 @@
 import { lockUpcomingEvents } from '#domains/events/store'
 import * as store from '#domains/notes/store'
-import { markItemsInTextTaken, markItemsTaken, readIdsOfItemsIn } from '#domains/notes/store-taken-items'
+import { markChangedItemsTaken } from '#domains/notes/store-taken-items'
 import { checkMayPublishNotes } from '#domains/notes/text/rules-start-and-publish'
 import { createVersions, saveVersion } from '#domains/site/store-text-versions'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
@@ -17,13 +17,10 @@ export async function updateNotesWithHistory(
   authorId: string | null,
   saveId?: string,
 ): Promise<boolean> {
-  // The old text counts too: it can be older than the list, or than an item with the same words.
-  // Read before the update, which deletes the old words of rewritten lines that the new text lacks.
   await store.lockNotes(tx, eventId)
-  const takenIds = await readIdsOfItemsIn(tx, eventId, `${before.markdown}\n${change.text.markdown}`)
   if (!(await store.updateNotes(tx, eventId, before.revision, change))) return false
 
-  await markItemsTaken(tx, eventId, takenIds)
+  await markChangedItemsTaken(tx, eventId, before.markdown, change.text.markdown)
 
   const after = { markdown: change.text.markdown, revision: before.revision + 1, updatedAt: change.now, saveId }
   await saveVersion(tx, versionOwnerOf(eventId), before, null)
@@ -52,7 +49,7 @@ export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[])
 
   const boards = await tx.board.findMany({ where: { id: { in: [...made] } }, select: { id: true } })
   const withBoard = fresh.filter(({ eventId }) => boards.some(({ id }) => id === eventId))
-  for (const { eventId, text } of withBoard) await markItemsInTextTaken(tx, eventId, text.markdown)
+  for (const { eventId, text } of withBoard) await markChangedItemsTaken(tx, eventId, '', text.markdown)
 
   for (const { eventId, ...notes } of existing) {
     await store.lockNotes(tx, eventId)

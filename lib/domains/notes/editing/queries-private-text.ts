@@ -1,22 +1,44 @@
-import { readPrivacy } from '#domains/board/privacy'
+import { readNameFilter, rememberOwnerNames } from '#domains/notes/owner-names'
 import { type NotesContent, separateUnpublishable } from '#domains/notes/rules-unpublishable'
 import type { NotesInput } from '#domains/notes/schema'
 import type { EventWithExistingNotes } from '#domains/notes/store'
-import { readGoneTexts } from '#domains/notes/store-gone-texts'
-import { readOwnedActions, unnamedOwnersOf } from '#domains/notes/store-owned-actions'
-import { withoutOwnerNames } from '#domains/notes/text/rules-owner-names'
+import { readBoardTexts } from '#domains/notes/store-board-texts'
+import { makeOlderTextFilter } from '#domains/notes/text/rules-gone-items'
 import { listOfUnpublishable } from '#domains/notes/view'
+import { readAllVersions } from '#domains/site/store-text-versions'
 import type { Tx } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { invalidText } from './rules-saving.ts'
 
-// What a save of the notes may not store. The caller has locked them.
+// What a save of the notes may not store, and what their older texts may not show.
 
-/** The text without the owners of actions whom the board doesn't name, also if this save turns on the Chatham House Rule. */
+/**
+ * The text without the names that the board doesn't show, also if this save turns on the Chatham House Rule. The caller has
+ * locked the notes.
+ */
 export async function withoutUnnamedOwners(tx: Tx, eventId: string, { markdown, board }: NotesInput): Promise<string> {
-  const { chathamHouse } = { ...(await readPrivacy(tx, eventId)), ...board }
-  return withoutOwnerNames(markdown, await readOwnedActions(tx, eventId, unnamedOwnersOf(chathamHouse)))
+  const change = { chathamHouse: board?.chathamHouse }
+  if (change.chathamHouse) await rememberOwnerNames(tx, eventId, change)
+
+  return (await readNameFilter(tx, eventId, change))(markdown)
+}
+
+/**
+ * Returns a function that takes what has gone from the board out of a version, or an editor's text.
+ * @param erased - words that the board has just deleted, which a version may have only as an editor mended them
+ */
+export async function readGoneItemFilter(
+  tx: Tx,
+  eventId: string,
+  saved: string,
+  erased: readonly string[] = [],
+): Promise<(markdown: string) => string> {
+  const board = await readBoardTexts(tx, eventId)
+  const items = [...board.items, ...erased.map((text) => ({ id: null, text, isGone: true }))]
+  const versions = await readAllVersions(tx, eventId)
+
+  return makeOlderTextFilter({ ...board, items }, saved, versions)
 }
 
 /** A draft may hold anything. A correction isn't refused for what its readers already had. */
@@ -28,7 +50,7 @@ export async function checkNothingUnpublishable(
 ): Promise<Result<null>> {
   if (notes.visibility === 'draft' && !getsNewReaders) return ok(null)
 
-  const secrets = { joinUrl, stateOf: (await readGoneTexts(tx, event.id))?.stateOf }
+  const secrets = { joinUrl, board: await readBoardTexts(tx, event.id) }
   const findIn = (one: NotesContent) => listOfUnpublishable(separateUnpublishable(one, secrets).found)
   const found = findIn(content)
   const known = found.length === 0 || getsNewReaders ? [] : findIn(notes)

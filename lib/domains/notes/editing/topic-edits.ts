@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto'
+import { readNameFilter } from '#domains/notes/owner-names'
 import type { TopicEdit } from '#domains/notes/schema'
-import { erasedOwners, readOwnedActions } from '#domains/notes/store-owned-actions'
-import { withoutOwnerNames } from '#domains/notes/text/rules-owner-names'
 import {
   identityOf,
   keepsOtherParts,
@@ -79,8 +78,8 @@ async function textsOfEdit(
   if (edit.kind === 'takeaway') return { base: topic.text, text: withTypedTakeaway(topic, edit.takeaway) }
   if (edit.base === topic.text) return { base: edit.base, text: edit.markdown }
 
-  const erased = await readOwnedActions(db(), eventId, erasedOwners, edit.base)
-  return { base: withoutOwnerNames(edit.base, erased), text: withoutOwnerNames(edit.markdown, erased) }
+  const withoutNames = await readNameFilter(db(), eventId)
+  return { base: withoutNames(edit.base), text: withoutNames(edit.markdown) }
 }
 
 function replaceTopic(before: string, topic: TopicText, text: string): Result<string> {

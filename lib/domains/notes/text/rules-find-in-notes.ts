@@ -1,127 +1,83 @@
-import {
-  makeTextInNotesTest,
-  normalizeForMatching,
-  withoutListOrHeadingMarker,
-  withoutMarker,
-} from '#lib/text/find-in-markdown'
-import type { DraftTopic } from './rules.ts'
-import {
-  type HeadingKind,
-  isBoardFactsLine,
-  isUntitled,
-  kindOfLabel,
-  structuralHeading,
-  writtenHeadingsOf,
-} from './rules-headings.ts'
+import type { BoardNotes, DraftLine, DraftTopic } from './rules.ts'
+import { isUntitled } from './rules-headings.ts'
+import { findItemLines } from './rules-item-lines.ts'
+import { wordsOfLine } from './rules-passages.ts'
+import { findTopLevelSection, isStandardSection, sectionsIn } from './rules-sections.ts'
 
-// Finds a board's texts and topics in notes that people have edited.
-
-/** A section's line indexes: `from` is its heading, `next` the next heading, `to` the end of its subsections. */
-export type Section = { title: string; level: number; from: number; next: number; to: number; isBoardTopic: boolean }
-
-function hasBoardFactsBelow(lines: readonly string[], heading: number): boolean {
-  const below =
-    lines
-      .slice(heading + 1, heading + 3)
-      .find((line) => line.trim())
-      ?.trim() ?? ''
-  const italic = /^[*_](.+)[*_]$/.exec(below)?.[1]
-  return isBoardFactsLine(italic ?? below, italic !== undefined)
-}
-
-export function sectionsIn(lines: readonly string[]): Section[] {
-  let isCode = false
-  const headings = lines.flatMap((line, from) => {
-    if (/^ {0,3}(?:```|~~~)/.test(line)) isCode = !isCode
-    const level = isCode ? 0 : (/^(#{1,6}) /.exec(line)?.[1]?.length ?? 0)
-    return level > 0 ? [{ title: withoutMarker(line), level, from }] : []
-  })
-  return headings.map((heading, at) => ({
-    ...heading,
-    isBoardTopic: heading.level === 2 && hasBoardFactsBelow(lines, heading.from),
-    next: headings[at + 1]?.from ?? lines.length,
-    to: headings.find(({ level }, other) => other > at && level <= heading.level)?.from ?? lines.length,
-  }))
-}
-
-export const hasHeading = ({ title, isBoardTopic }: Section, kind: HeadingKind) =>
-  !isBoardTopic && writtenHeadingsOf(kind).some((heading) => normalizeForMatching(heading) === title)
-
-export const findTopLevelSection = (lines: readonly string[], kind: HeadingKind) =>
-  sectionsIn(lines).find((one) => one.level <= 2 && hasHeading(one, kind))
-
-/**
- * `clues` find a topic whose heading was reworded: the texts of its items, and the normalized titles of all topics. A topic
- * that the notes haven't taken has `keptTexts` instead, which find the items that stayed while its title was hidden.
- */
-export type SoughtTopic = DraftTopic & {
-  clues?: { texts: readonly string[]; boardTitles: readonly string[] }
-  keptTexts?: readonly string[]
-}
+// Finds a board's topics and lines in notes that people have edited.
 
 /** The line indexes of a topic's section, or of its item under "Not reached". */
 export type TopicPlace = { from: number; to: number }
 
-export function isStandardSection(lines: readonly string[], { from, isBoardTopic }: Section): boolean {
-  const words = (lines[from] ?? '').replace(/[#*_]/g, '').trim()
-  return !isBoardTopic && (kindOfLabel(words) !== undefined || structuralHeading.test(words))
+/** `isUntitled`: its first line stands in for a title that was hidden. */
+export type FoundTopic = TopicPlace & { isUntitled: boolean }
+
+export type BoardInNotes = {
+  has: (item: DraftTopic | DraftLine) => boolean
+  /** A topic is where its title is. Otherwise it is where one of its lines is, unless that is another topic's place. */
+  placeOf: (topic: DraftTopic) => FoundTopic | undefined
 }
 
-/** The sections whose heading isn't standard. The text of each includes its standard subsections, such as "Decisions". */
-function customSectionsOf(lines: readonly string[], sections: readonly Section[]) {
-  const texts = new Map<Section, string>()
-  const standard = new Set(sections.filter((one) => isStandardSection(lines, one)))
-  // "## Takeaways" is the closing round, even below a title.
-  const owners = sections.filter((one) => one.level <= 2 || !standard.has(one))
-  for (const { from, next } of sections) {
-    const owner = owners.findLast((one) => one.from <= from && from < one.to)
-    if (owner && !standard.has(owner)) texts.set(owner, [texts.get(owner), ...lines.slice(from + 1, next)].join('\n'))
+/** `item` is null for a topic's details and merged titles, which only keep other items from claiming their lines. */
+type SoughtText = { text: string; topic: DraftTopic | null; item: DraftTopic | DraftLine | null }
+
+function textsOf({ topics, closing }: BoardNotes): SoughtText[] {
+  const textsOfTopic = (topic: DraftTopic): SoughtText[] => {
+    const details = (topic.questions ?? []).flatMap((question) => question.split('\n')).map(wordsOfLine)
+    return [
+      ...(topic.hasNoTitle ? [] : [{ text: topic.title, topic, item: topic }]),
+      ...[...(topic.merged ?? []), ...details].map((text) => ({ text, topic, item: null })),
+      ...topic.lines.map((line) => ({ text: line.text, topic, item: line })),
+    ]
   }
-  return [...texts].map(([section, text]) => ({ ...section, has: makeTextInNotesTest(text) }))
+  return [...topics.flatMap(textsOfTopic), ...closing.map((line) => ({ text: line.text, topic: null, item: line }))]
 }
 
-function notReachedItemsIn(lines: readonly string[]): (TopicPlace & { words: string })[] {
+export function findBoardInNotes(lines: readonly string[], board: BoardNotes): BoardInNotes {
+  const found = findItemLines(lines, textsOf(board))
+  const present = new Set(found.flatMap(({ items }) => items.map(({ item }) => item)))
+  const places = placesIn(lines)
+  const titles = found.filter(({ items }) => items.some(({ item, topic }) => item === topic))
+
+  function placeOf(topic: DraftTopic): FoundTopic | undefined {
+    const own = titles.filter(({ items }) => items.some(({ item }) => item === topic))
+    const titled = places.find(({ from, isStandard }) => !isStandard && own.some(({ at }) => at === from))
+    if (titled) return titled
+
+    // A text that two topics have, such as "Agreed", shows the place of neither.
+    return found
+      .filter(({ items }) => items.every((one) => one.topic === topic))
+      .map(({ at }) => places.findLast(({ from, to }) => from < at && at < to))
+      .find((place) => place && !place.isStandard && !titles.some(({ at }) => at === place.from))
+  }
+
+  return { has: (item) => present.has(item), placeOf }
+}
+
+/** The sections that aren't a standard part of another, and the items under "Not reached". Inner ones come later. */
+function placesIn(lines: readonly string[]): (FoundTopic & { isStandard: boolean })[] {
+  const placeAt = ({ from, to }: TopicPlace, isStandard: boolean) => {
+    const hasNoTitle = isUntitled(wordsOfLine(lines[from] ?? ''))
+    return { from, to, isUntitled: hasNoTitle, isStandard: isStandard && !hasNoTitle }
+  }
+
+  // "## Takeaways" is the closing round, even below a title.
+  const sections = sectionsIn(lines).flatMap((section) => {
+    const place = placeAt(section, isStandardSection(lines, section))
+    return section.level <= 2 || !place.isStandard ? [place] : []
+  })
+  return [...sections, ...notReachedItemsIn(lines).map((item) => placeAt(item, false))]
+}
+
+function notReachedItemsIn(lines: readonly string[]): TopicPlace[] {
   const { from = 0, to = 0 } = findTopLevelSection(lines, 'notReached') ?? {}
   const items = []
   for (let at = from; at < to; at++) {
-    const line = lines[at]
-    if (!line?.startsWith('- ')) continue
+    if (!lines[at]?.startsWith('- ')) continue
 
     let end = at + 1
     while (lines[end]?.startsWith('  ')) end++
-    items.push({ words: withoutMarker(line), from: at, to: end })
+    items.push({ from: at, to: end })
   }
   return items
-}
-
-/**
- * Returns a function that finds a topic: by its heading, by its line under "Not reached", or by one of its items under a
- * heading that is neither standard nor another topic's.
- */
-export function makeTopicFinder(lines: readonly string[]): (topic: SoughtTopic) => TopicPlace | undefined {
-  const sections = sectionsIn(lines)
-  const notReached = notReachedItemsIn(lines)
-  let custom: ReturnType<typeof customSectionsOf> | undefined
-
-  return ({ title, clues }) => {
-    const sought = normalizeForMatching(title)
-    const byTitle =
-      sections.find((one) => one.title === sought && (one.isBoardTopic || !kindOfLabel(title))) ??
-      notReached.find(({ words }) => words === sought || words.startsWith(`${sought}( `))
-    if (byTitle || !clues) return byTitle
-
-    custom ??= customSectionsOf(lines, sections)
-    return custom.find((one) => !clues.boardTitles.includes(one.title) && clues.texts.some((text) => one.has(text)))
-  }
-}
-
-/** The index of the line that stands in for this topic's title, which was hidden. */
-export function findUntitledLine(lines: readonly string[], { keptTexts = [] }: SoughtTopic): number | undefined {
-  const hasKeptText = ({ from, to }: TopicPlace) => {
-    const has = makeTextInNotesTest(lines.slice(from + 1, to).join('\n'))
-    return keptTexts.some((text) => has(text))
-  }
-  const places = [...sectionsIn(lines), ...notReachedItemsIn(lines)]
-
-  return places.filter(({ from }) => isUntitled(withoutListOrHeadingMarker(lines[from] ?? ''))).find(hasKeptText)?.from
 }

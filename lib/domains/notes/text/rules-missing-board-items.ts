@@ -1,4 +1,3 @@
-import { makeTextInNotesTest } from '#lib/text/find-in-markdown'
 import {
   type BoardNotes,
   buildNotesDraftMarkdown,
@@ -7,42 +6,48 @@ import {
   lineMarkdown,
   splitByReached,
 } from './rules.ts'
-import {
-  findTopLevelSection,
-  findUntitledLine,
-  hasHeading,
-  makeTopicFinder,
-  type SoughtTopic,
-  sectionsIn,
-} from './rules-find-in-notes.ts'
+import { type BoardInNotes, findBoardInNotes } from './rules-find-in-notes.ts'
 import { draftHeadingOf } from './rules-headings.ts'
+import { findTopLevelSection, hasHeading, sectionsIn } from './rules-sections.ts'
 
-/** A board item that the notes lack: a topic, its note, link, takeaway or action, or a closing round's takeaway. */
-export type MissingItem = { topic: SoughtTopic; line: DraftLine | null } | { topic: null; line: DraftLine }
+/**
+ * A board item that the notes lack: a topic, its note, link, takeaway or action, or a closing round's takeaway. It is a part of
+ * `board`, which all items share, since finding one in the notes takes the others too.
+ */
+export type MissingItem = { board: BoardNotes } & (
+  | { topic: DraftTopic; line: DraftLine | null }
+  | { topic: null; line: DraftLine }
+)
 
 export const textOfMissingItem = ({ topic, line }: MissingItem): string => line?.text ?? topic?.title ?? ''
 
+/** Returns a function that finds an item's board in the notes, and looks only once. */
+export function makeBoardFinder(markdown: string): (item: MissingItem) => BoardInNotes {
+  let found: BoardInNotes | undefined
+  return ({ board }) => (found ??= findBoardInNotes(markdown.split('\n'), board))
+}
+
+/** A topic whose title was reworded is in the notes if its lines are. */
 export function makeItemInNotesTest(markdown: string): (item: MissingItem) => boolean {
-  const has = makeTextInNotesTest(markdown)
-  const find = makeTopicFinder(markdown.split('\n'))
-  return (item) =>
-    has(textOfMissingItem(item), item.line?.earlier) ||
-    (item.topic !== null && !item.line && find(item.topic) !== undefined)
-}
+  const find = makeBoardFinder(markdown)
+  return (item) => {
+    const { has, placeOf } = find(item)
+    if (item.line || !item.topic) return item.line !== null && has(item.line)
 
-/** A board's items in the order of the draft. Those of one topic share the object `topic`. */
-export function boardItemsOf({ topics, closing }: BoardNotes): MissingItem[] {
-  const itemsOf = ({ lines, ...rest }: DraftTopic): MissingItem[] => {
-    const topic = { ...rest, lines: [] }
-    return [null, ...lines].map((line) => ({ topic, line }))
+    return has(item.topic) || placeOf(item.topic)?.isUntitled === false
   }
-  const { reached, left } = splitByReached(topics)
-  return [...reached.flatMap(itemsOf), ...closing.map((line) => ({ topic: null, line })), ...left.flatMap(itemsOf)]
 }
 
-export function missingBoardItems(markdown: string, board: BoardNotes): MissingItem[] {
-  const has = makeItemInNotesTest(markdown)
-  return boardItemsOf(board).filter((item) => !has(item))
+/** The board's items that the notes lack, in the order of the draft. */
+export function missingBoardItems(markdown: string, { topics, closing }: BoardNotes): MissingItem[] {
+  const { reached, left } = splitByReached(topics)
+  const board = { topics: [...reached, ...left], closing }
+  const itemsOf = (topic: DraftTopic): MissingItem[] =>
+    [...(topic.hasNoTitle ? [] : [null]), ...topic.lines].map((line) => ({ board, topic, line }))
+
+  const isInNotes = makeItemInNotesTest(markdown)
+  const takeaways = closing.map((line) => ({ board, topic: null, line }))
+  return [...reached.flatMap(itemsOf), ...takeaways, ...left.flatMap(itemsOf)].filter((item) => !isInNotes(item))
 }
 
 /** Inserts a block after the last non-empty line before `at`. A list item joins a list that ends there. */
@@ -53,23 +58,26 @@ function insertBlock(lines: readonly string[], at: number, block: string): strin
   return lines.toSpliced(end, 0, ...(joins ? [] : ['']), ...block.split('\n'), ...(isTight ? [''] : []))
 }
 
-function withMissingTopic(lines: string[], topic: SoughtTopic): string[] {
-  const wasReached = topic.discussedOrder !== null
-  const draft = buildNotesDraftMarkdown([topic]).trim()
-  const own = wasReached ? draft : draft.replace(/^.*\n\n/, '')
+/** A topic as a draft writes it, without its lines: its section, or its item under "Not reached". */
+function linesOfTopic(topic: DraftTopic): string[] {
+  const lines = buildNotesDraftMarkdown([{ ...topic, lines: [] }])
+    .trim()
+    .split('\n')
+  return topic.discussedOrder === null ? lines.slice(2) : lines
+}
 
-  const untitled = findUntitledLine(lines, topic)
-  if (untitled !== undefined) return lines.toSpliced(untitled, 1, ...own.split('\n'))
-
+function withNewTopic(lines: string[], topic: DraftTopic, block: string): string[] {
   const left = findTopLevelSection(lines, 'notReached')
-  if (wasReached) return insertBlock(lines, (findTopLevelSection(lines, 'takeaway') ?? left)?.from ?? lines.length, own)
-  return left ? insertBlock(lines, left.next, own) : insertBlock(lines, lines.length, draft)
+  if (topic.discussedOrder !== null)
+    return insertBlock(lines, (findTopLevelSection(lines, 'takeaway') ?? left)?.from ?? lines.length, block)
+
+  return insertBlock(lines, left?.next ?? lines.length, left ? block : `## ${draftHeadingOf('notReached')}\n\n${block}`)
 }
 
 /** @param lines - only those of one topic: its section, or its item under "Not reached" */
 function withBoardLine(lines: string[], line: DraftLine): string[] {
   const [own, ...subsections] = sectionsIn(lines)
-  if (!own) return insertBlock(lines, lines.length, lineMarkdown(line, lines.length > 0 ? '  ' : ''))
+  if (!own) return insertBlock(lines, lines.length, lineMarkdown(line, '  '))
 
   const { kind } = line
   if (kind === 'note') return insertBlock(lines, own.next, lineMarkdown(line))
@@ -81,14 +89,19 @@ function withBoardLine(lines: string[], line: DraftLine): string[] {
   return insertBlock(lines, own.to, `${heading}\n\n${lineMarkdown(line)}`)
 }
 
-function withItemsOfTopic(before: string[], topic: SoughtTopic, added: readonly DraftLine[]): string[] {
-  const found = makeTopicFinder(before)(topic)
-  const lines = found ? before : withMissingTopic(before, topic)
-  if (added.length === 0) return lines
+function withItemsOfTopic(
+  lines: string[],
+  topic: DraftTopic,
+  added: readonly DraftLine[],
+  board: BoardNotes,
+): string[] {
+  const place = findBoardInNotes(lines, board).placeOf(topic)
+  if (!place) return withNewTopic(lines, topic, added.reduce(withBoardLine, linesOfTopic(topic)).join('\n'))
 
-  // An unclosed code block hides even a heading that was just added.
-  const { from = lines.length, to = lines.length } = found ?? makeTopicFinder(lines)(topic) ?? {}
-  return lines.toSpliced(from, to - from, ...added.reduce(withBoardLine, lines.slice(from, to)))
+  const { from, to, isUntitled } = place
+  const own = lines.slice(from, to)
+  const titled = isUntitled && !topic.hasNoTitle ? own.toSpliced(0, 1, ...linesOfTopic(topic)) : own
+  return lines.toSpliced(from, to - from, ...added.reduce(withBoardLine, titled))
 }
 
 function withTakeaway(lines: string[], line: DraftLine): string[] {
@@ -104,9 +117,9 @@ function withTakeaway(lines: string[], line: DraftLine): string[] {
 /** Inserts missing board items into the notes where a generated draft has them, adding their topics if needed. */
 export function withMissingItems(markdown: string, items: readonly MissingItem[]): string {
   let lines = markdown.trim() === '' ? [] : markdown.split('\n')
-  for (const topic of new Set(items.map((item) => item.topic))) {
+  for (const [topic, board] of new Map(items.map((item) => [item.topic, item.board]))) {
     const added = items.filter((item) => item.topic === topic).flatMap(({ line }) => line ?? [])
-    lines = topic ? withItemsOfTopic(lines, topic, added) : added.reduce(withTakeaway, lines)
+    lines = topic ? withItemsOfTopic(lines, topic, added, board) : added.reduce(withTakeaway, lines)
   }
   return lines.join('\n')
 }

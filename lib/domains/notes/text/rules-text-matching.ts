@@ -31,3 +31,14 @@ export function containsAny(text: string, phrases: readonly Phrase[]): boolean {
 export function firstWithoutHidden(texts: readonly string[], hidden: readonly Phrase[]): string | null {
   return texts.find((text) => !containsAny(text, hidden)) ?? null
 }
+
+/** Removes the lines that contain one of `phrases`, except those that `kept` has too. */
+export function withoutLinesQuoting(markdown: string, phrases: readonly Phrase[], kept: string): string {
+  const quoted = filterTextsContainedIn(markdown, phrases)
+  const keptLines = new Set(kept.split('\n').map((line) => line.trim()))
+
+  return markdown
+    .split('\n')
+    .filter((line) => keptLines.has(line.trim()) || !containsAny(line, quoted))
+    .join('\n')
+}

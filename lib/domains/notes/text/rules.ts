@@ -16,8 +16,6 @@ export type DraftLine = {
   id?: string
   kind: 'note' | 'takeaway' | 'decision' | 'action' | 'link'
   text: string
-  /** What it said before its author changed it, as far as the notes still have that. */
-  earlier?: readonly string[]
   owner?: string
   due?: string
 }
@@ -29,6 +27,8 @@ export type DraftLine = {
 export type DraftTopic = {
   id?: string
   title: string
+  /** Its title only stands in for one that was hidden or erased. */
+  hasNoTitle?: boolean
   votes: number | null
   spentMs: number
   discussedOrder: number | null
@@ -55,24 +55,17 @@ const urlPattern = /https?:\/\/[^\s<>\p{Cc}]+/giu
 
 const percentEncode = (sign: string) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
 
-/**
- * Writes a URL as a Markdown autolink. Percent-encodes characters that could be markup, except the `~` in `#:~:text=`,
- * which browsers recognize only unencoded.
- */
-function toMarkdownAutolink(url: string): string {
-  return `<${url.replace(/(?<!#:)~|[*_`()[\]<>\\|{}^!"']/g, percentEncode)}>`
-}
-
 /** The limit for markup characters in a URL. More of them, or unbalanced brackets, slow down the Markdown parser. */
 const maxMarkupCharacters = 30
-const balancedParentheses = /^[^()]*(?:\([^()]*\)[^()]*)*$/
+const balancedBrackets = /^[^()[\]]*(?:(?:\([^()[\]]*\)|\[[^()[\]]*\])[^()[\]]*)*$/
 
-/** A Markdown autolink for a board item that is only a URL. Percent-encodes as few characters as possible. */
-function toMinimallyEncodedAutolink(url: string): string {
-  const signs = url.match(/[*_~(!]/g)?.length ?? 0
-  return signs > maxMarkupCharacters || !balancedParentheses.test(url)
-    ? toMarkdownAutolink(url)
-    : `<${url.replace(/[`[\]<>\\|{}^"]/g, percentEncode)}>`
+/**
+ * Writes a URL as a Markdown autolink, as it was typed. Only one that would slow down the parser gets all its markup
+ * percent-encoded, except the `~` in `#:~:text=`, which browsers recognize only unencoded.
+ */
+function toMarkdownAutolink(url: string): string {
+  const isCheap = (url.match(/[*_~([!|]/g)?.length ?? 0) <= maxMarkupCharacters && balancedBrackets.test(url)
+  return `<${url.replace(isCheap ? /[`<>\\]/g : /(?<!#:)~|[*_`()[\]<>\\|{}^!"']/g, percentEncode)}>`
 }
 
 /** A function that escapes users’ text for Markdown. `links` is set if it also turns URLs into links. */
@@ -103,11 +96,13 @@ const toListItems = (lines: readonly DraftLine[], escapeText: Escaper, indent = 
       `${indent}- ${indent && line.kind === 'action' ? '[ ] ' : ''}${boardLineToMarkdown(line, escapeText)}${ownerAndDueSuffix(line, escapeText)}`,
   )
 
+export const textMarkdown = (text: string): string => withAutolinks(escapeMarkdown)(text)
+
 export const lineMarkdown = (line: DraftLine, indent = ''): string =>
   toListItems([line], withAutolinks(escapeMarkdown), indent).join('')
 
 function boardLineToMarkdown({ kind, text }: DraftLine, escapeText: Escaper): string {
-  return escapeText.links && kind === 'link' && isWebUrl(text) ? toMinimallyEncodedAutolink(text) : escapeText(text)
+  return escapeText.links && kind === 'link' && isWebUrl(text) ? toMarkdownAutolink(text) : escapeText(text)
 }
 
 function ownerAndDueSuffix({ owner, due }: DraftLine, escapeText: Escaper): string {

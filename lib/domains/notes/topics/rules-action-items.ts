@@ -5,8 +5,11 @@ import { actionItemsWithTopicsOf, type Outcome } from './view-outcomes.ts'
 
 // Action items have no SQL table. They are list items in the notes' Markdown, so the notes always show what is done.
 
-/** An action item. `at` is the offset of its text, and `box` that of the character inside its checkbox, if any. */
-type Action = Outcome & { done: boolean; at: number; box: number | null }
+/**
+ * An action item. `at` is the offset of its text, and `box` that of the character inside its checkbox, if any. `lines` are
+ * the indexes of its text's lines.
+ */
+type Action = Outcome & { done: boolean; at: number; box: number | null; lines: number[] }
 
 function rawTextOfNode(node: Nodes): string {
   if ('value' in node) return node.value
@@ -36,7 +39,10 @@ function parseActionItem(item: ListItem, markdown: string, topic: string | null)
   const [first] = item.children
   const text = first?.type === 'paragraph' ? plainTextOf(first) : ''
   const [start, at] = [item.position?.start.offset, first?.position?.start.offset]
-  if (!text || start === undefined || at === undefined) return []
+  if (!text || !first?.position || start === undefined || at === undefined) return []
+
+  const [top, bottom] = [first.position.start.line, first.position.end.line]
+  const lines = Array.from({ length: bottom - top + 1 }, (_, nth) => top - 1 + nth)
   const box = typeof item.checked === 'boolean' ? markdown.indexOf('[', start) + 1 : null
-  return [{ text, topic, done: item.checked === true, at, box }]
+  return [{ text, topic, done: item.checked === true, at, box, lines }]
 }

@@ -226,7 +226,7 @@ describe('after any history', () => {
       ].includes(command.type)
       const answerId = command.type === 'add-topic-takeaway' ? command.id : null
       const line = command.type === 'remove-line' ? before.lines.get(command.lineId) : undefined
-      const takenBackId = line?.kind === 'takeaway' && 'id' in by && line.authorId === by.id ? line.id : null
+      const takenBackId = line && 'id' in by && line.authorId === by.id ? line.id : null
       if (!aboutPeople) expect(bare(after, answerId ?? takenBackId)).toEqual(bare(before, takenBackId))
 
       // A guest who signs in takes their ballot along, which must not change the result.

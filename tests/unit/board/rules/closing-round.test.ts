@@ -75,13 +75,15 @@ describe('a topic’s takeaway on a closed board', () => {
     for (const other of [bo, mo]) expect(answer(board, other, remove)).toBe('board-closed')
   })
 
-  it('is the only note that can be removed, unless it is hidden', () => {
-    const written = (kind: 'takeaway' | 'decision') =>
+  it('can be removed like any other line of its author, unless it is hidden', () => {
+    const written = (kind: 'takeaway' | 'decision' | 'note' | 'action') =>
       close(act(discussingTea(), ana, { ...green, type: 'add-line', kind }))
     const hidden = act(written('takeaway'), mo, { type: 'hide', what: 'line', targetId: 'green' })
 
-    expect(answer(written('takeaway'), ana, remove)).toMatchObject([{ type: 'line-removed' }])
-    expect(answer(written('decision'), ana, remove)).toBe('board-closed')
+    for (const kind of ['takeaway', 'decision', 'note', 'action'] as const) {
+      expect(answer(written(kind), ana, remove)).toMatchObject([{ type: 'line-removed' }])
+      expect(answer(written(kind), mo, remove)).toBe('board-closed')
+    }
     expect(answer(hidden, ana, remove)).toBe('hidden-by-moderator')
   })
 

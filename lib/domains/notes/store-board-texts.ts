@@ -1,0 +1,87 @@
+import type { BoardText, BoardTexts } from '#domains/notes/text/rules-gone-items'
+import { wordsOfLine } from '#domains/notes/text/rules-passages'
+import type { Tx } from '#lib/db/client'
+import { wholeItemKeyOf } from '#lib/text/find-in-markdown'
+import type { TakenBackEntry } from '#lib/text/taken-back-entries'
+import { readTakenBackEntries, readTakenIds } from './store.ts'
+import { readWithdrawnHashes } from './store-withdrawn-hashes.ts'
+
+// What an event's board shows, and what was hidden, withdrawn or rewritten on it.
+
+/** `ownerId` is set for an action with an owner. */
+export type StoredText = BoardText & { id: string; isLine?: boolean; ownerId?: string | null }
+
+/** The texts of all topics and lines. The notes below a hidden topic stay, and those below a removed one go with it. */
+export async function readStoredTexts(tx: Tx, boardId: string): Promise<StoredText[]> {
+  const topics = await tx.topic.findMany({ where: { boardId }, orderBy: { position: 'asc' } })
+  const lines = await tx.line.findMany({ where: { boardId }, orderBy: { position: 'asc' } })
+  const removedTopics = new Set(topics.filter(({ status }) => status === 'removed').map(({ id }) => id))
+
+  return [
+    ...topics.flatMap(({ id, title, details, hidden }) =>
+      textsOf(`${title}\n${details}`).map((text) => ({ id, text, isGone: hidden || removedTopics.has(id) })),
+    ),
+    ...lines.map(({ id, text, topicId, hidden, removed, ownerId }) => ({
+      ...{ id, text, ownerId, isLine: true },
+      isGone: hidden || removed || removedTopics.has(topicId ?? ''),
+    })),
+  ]
+}
+
+/** A line's text, or a topic's title and each line of its details, which are Markdown. */
+function textsOf(whole: string): string[] {
+  const [first = '', ...details] = whole.split('\n')
+  return [first, ...details.map(wordsOfLine).filter(Boolean)]
+}
+
+/**
+ * What the notes know of their board. `withdrawn` has the words that it has handed over since they last followed it. A line
+ * that changed twice meanwhile has both wordings there, and the notes can only have taken the first.
+ */
+export type BoardState = {
+  stored: StoredText[]
+  withdrawn: (StoredText & { isFirst: boolean })[]
+  entries: TakenBackEntry[]
+  takenIds: ReadonlySet<string>
+}
+
+export async function readBoardState(tx: Tx, eventId: string): Promise<BoardState> {
+  const stored = await readStoredTexts(tx, eventId)
+  const entries = await readTakenBackEntries(tx, eventId)
+  const withdrawn = entries.flatMap(({ id, text }, at) => {
+    const isFirst = entries.findIndex((other) => other.id === id) === at
+    return id ? textsOf(text).map((one) => ({ id, text: one, isGone: true, isFirst })) : []
+  })
+  return { stored, withdrawn, entries, takenIds: await readTakenIds(tx, eventId) }
+}
+
+/**
+ * The items to look for in the notes. One that is gone counts only if the notes took it. Otherwise a guest could delete
+ * any line, by writing its words and taking them back.
+ */
+export function itemsOf({ stored, withdrawn, takenIds }: BoardState): BoardText[] {
+  const taken = withdrawn.filter(({ id, isFirst }) => isFirst && takenIds.has(id))
+  const rewritten = stored.filter(({ id, isLine }) => isLine && taken.some((old) => old.id === id))
+
+  return [
+    ...taken.map((old) => {
+      const newText = rewritten.find(({ id, isGone }) => id === old.id && !isGone)?.text
+      return newText ? { ...old, newText } : old
+    }),
+    ...stored.filter((item) => !rewritten.includes(item) && (!item.isGone || takenIds.has(item.id))),
+  ]
+}
+
+/** Also knows the wordings that have left the notes, or were never in them, since an editor can still bring them in. */
+export async function readBoardTexts(tx: Tx, eventId: string): Promise<BoardTexts> {
+  const state = await readBoardState(tx, eventId)
+  const { stored, withdrawn, entries } = state
+
+  const gone = [...stored.filter(({ isGone }) => isGone), ...withdrawn, ...entries]
+  const keys = new Set(gone.map(({ text }) => wholeItemKeyOf(text)))
+  const shownIds = new Set(stored.filter(({ isGone }) => !isGone).map(({ id }) => id))
+  const isHashed = await readWithdrawnHashes(tx, eventId, (id) => id === null || !shownIds.has(id))
+
+  const isGoneWording = keys.size > 0 || isHashed ? (key: string) => keys.has(key) || !!isHashed?.(key) : undefined
+  return { items: itemsOf(state), isGoneWording }
+}

@@ -1,0 +1,40 @@
+import { withdrawnTextHashOf } from '#lib/auth/withdrawn-text-hash'
+import type { Tx } from '#lib/db/client'
+
+// The hashes by which notes recognize words and names that have left them, without keeping those.
+
+/** `key` is normalized. With an `id`, it counts only while the board doesn't show that item, or that participant's name. */
+export type WithdrawnWords = { id: string | null; key: string }
+
+const maxHashesWithoutId = 1000
+
+const hasId = (entry: string) => entry.includes(':')
+
+/** Returns a test for keys, or null if no hash counts. `counts` is asked with null for the hashes without an id. */
+export async function readWithdrawnHashes(
+  tx: Tx,
+  eventId: string,
+  counts: (id: string | null) => boolean,
+): Promise<((key: string) => boolean) | null> {
+  const entries = (await readEntries(tx, eventId)).filter((entry) => counts(hasId(entry) ? entry.slice(0, 36) : null))
+  const hashes = new Set(entries.map((entry) => entry.split(':').at(-1)))
+
+  return hashes.size > 0 ? (key) => hashes.has(withdrawnTextHashOf(eventId, key)) : null
+}
+
+/** The caller has locked the notes. */
+export async function addWithdrawnHashes(tx: Tx, eventId: string, words: readonly WithdrawnWords[]): Promise<void> {
+  if (words.length === 0) return
+
+  const known = await readEntries(tx, eventId)
+  const added = words.map(({ id, key }) => (id ? `${id}:` : '') + withdrawnTextHashOf(eventId, key))
+  const all = [...new Set([...known, ...added])]
+  if (all.length === known.length) return
+
+  const withdrawnHashes = [...all.filter(hasId), ...all.filter((entry) => !hasId(entry)).slice(-maxHashesWithoutId)]
+  await tx.notes.updateMany({ where: { eventId }, data: { withdrawnHashes } })
+}
+
+async function readEntries(tx: Tx, eventId: string): Promise<string[]> {
+  return (await tx.notes.findUnique({ where: { eventId }, select: { withdrawnHashes: true } }))?.withdrawnHashes ?? []
+}

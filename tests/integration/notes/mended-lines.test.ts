@@ -1,0 +1,209 @@
+import { describe, expect, it } from 'vitest'
+import {
+  autosaveText,
+  getTextHistory,
+  getTextVersion,
+  mergeTypedWithSavedText,
+} from '#domains/notes/editing/autosave-and-history'
+import { publishNotes, saveNotes } from '#domains/notes/editing/commands'
+import { updateNotesDraft } from '#domains/notes/editing/commands-draft-from-board'
+import { withdrawnTextHashOf } from '#lib/auth/withdrawn-text-hash'
+import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { wholeItemKeyOf } from '#lib/text/find-in-markdown'
+import { accepted, codeOf, run } from '#tests/integration/support/board'
+import { runDueJobs } from '#tests/support/community/due-jobs'
+import { aDraftWithTypos, type DraftWithTypos, storedNotes, typos, withTyposMended } from './taken-notes.ts'
+
+const withdrawals: [string, RegExp, (draft: DraftWithTypos) => Promise<void>][] = [
+  ['a withdrawn takeaway', /Globex/, ({ send, zora }) => send({ type: 'remove-takeaway' }, zora)],
+  ['a withdrawn note', /damp/, ({ send, zora, noteId }) => send({ type: 'remove-line', lineId: noteId }, zora)],
+  ['a hidden note', /damp/, ({ send, noteId }) => send({ type: 'hide', what: 'line', targetId: noteId })],
+  ['a hidden topic', /Fraud/, ({ send, fraud }) => send({ type: 'hide', what: 'topic', targetId: fraud })],
+]
+
+describe.each(withdrawals)('%s whose typos were mended', (_, words, withdraw) => {
+  it.each(['edit', 'publish'] as const)('leaves the notes after %s, and can’t be published again', async (how) => {
+    const meeting = await aDraftWithTypos()
+    await meeting[how](withTyposMended)
+    const markdown = await meeting.draft()
+    await withdraw(meeting)
+
+    expect(await meeting.draft()).not.toMatch(words)
+    expect(await meeting.draft()).toMatch(/Book the room.*Ask an auditor/s)
+    expect(codeOf(await meeting.write(publishNotes, { markdown }))).toBe('private-text')
+  })
+
+  it('leaves the text of an editor who hasn’t saved yet', async () => {
+    const meeting = await aDraftWithTypos()
+    const { markdown, revision } = await meeting.notes()
+    await withdraw(meeting)
+
+    const typed = { markdown: withTyposMended(markdown).trim(), revision }
+    const merge = accepted(await mergeTypedWithSavedText(meeting.organizer, meeting.ref, typed))
+    expect(JSON.stringify(merge)).not.toMatch(words)
+    expect(merge.markdown).toContain('Ask an auditor')
+  })
+
+  it('is in no version that an editor can open', async () => {
+    const { organizer, ref, ...meeting } = await aDraftWithTypos()
+    await meeting.edit(withTyposMended)
+    await withdraw({ organizer, ref, ...meeting })
+
+    for (const { id } of (await getTextHistory(organizer, ref)).versions)
+      expect(accepted(await getTextVersion(organizer, ref, id)).markdown).not.toMatch(words)
+  })
+})
+
+it('refuses to publish a mended line in the moment before its withdrawal reaches the notes', async () => {
+  const { eventId, zora, edit, write } = await aDraftWithTypos()
+  await edit(withTyposMended)
+  accepted(await run(zora.claim, eventId, { type: 'remove-takeaway' }))
+
+  expect(codeOf(await write(publishNotes))).toBe('private-text')
+})
+
+it('offers no mended item again', async () => {
+  const { edit, offers } = await aDraftWithTypos()
+  await edit(withTyposMended)
+
+  expect(await offers()).toEqual({ fresh: [], leftOut: [] })
+})
+
+it.each(withdrawals.slice(1, 3))('removes one line for %s, however often it runs', async (_, __, withdraw) => {
+  const meeting = await aDraftWithTypos()
+  const similar = '- The old cellar is too damp'
+  await meeting.publish((markdown) => `${withTyposMended(markdown)}\n## Also\n\n${similar}`)
+  await withdraw(meeting)
+  await updateNotesDraft(meeting.eventId)
+
+  expect((await meeting.draft()).match(/.*damp.*/g)).toEqual([similar])
+  expect((await meeting.organizerActor()).unpublishable.items).toEqual([])
+})
+
+it('leaves a line in mostly other words', async () => {
+  const { zora, send, publish, draft } = await aDraftWithTypos()
+  await publish((markdown) => markdown.replace(typos.takeaway[0], 'One of us is looking for a new job'))
+  await send({ type: 'remove-takeaway' }, zora)
+
+  expect(await draft()).toContain('One of us is looking for a new job')
+})
+
+it.each(['We meet upstairs at six', 'we meet upstiars at six'])(
+  'lets no guest delete or block an organizer’s line by typing “%s”, even across a save',
+  async (text) => {
+    const { zora, send, edit, write, draft, organizerActor } = await aDraftWithTypos()
+    await send({ type: 'remove-takeaway' }, zora)
+    await edit(() => '- We meet upstairs at six')
+    await send({ type: 'set-takeaway', text }, zora)
+    await edit((markdown) => `${markdown}\n- Bring tea`)
+    await send({ type: 'remove-takeaway' }, zora)
+
+    expect(await draft()).toBe('- We meet upstairs at six\n- Bring tea')
+    expect(await organizerActor()).toMatchObject({ unpublishable: { items: [] }, hiddenWords: [] })
+    accepted(await write(publishNotes))
+  },
+)
+
+it('removes a takeaway that an editor saved in the moment before its withdrawal reached the notes', async () => {
+  const { eventId, zora, rooms, send, edit, draft } = await aDraftWithTypos()
+  await edit((markdown) => markdown)
+  await send({ type: 'add-topic-takeaway', topicId: rooms, text: 'my boss is a fool' }, zora)
+  const { id: lineId } = await db().line.findFirstOrThrow({ where: { text: 'my boss is a fool' } })
+  accepted(await run(zora.claim, eventId, { type: 'remove-line', lineId }))
+  await edit((markdown) => `${markdown}\n- My boss is a fool.`)
+  await runDueJobs()
+
+  expect(await draft()).not.toContain('fool')
+})
+
+it('refuses a withdrawn takeaway that an editor has added and mended, but not saved', async () => {
+  const { organizer, ref, zora, rooms, send, publish, write, notes } = await aDraftWithTypos()
+  await publish((markdown) => markdown)
+  await send({ type: 'add-topic-takeaway', topicId: rooms, text: 'my bos is a fol' }, zora)
+  const { id: lineId } = await db().line.findFirstOrThrow({ where: { text: 'my bos is a fol' } })
+  const { markdown: saved, revision } = await notes()
+  const markdown = `${saved}\n- My boss is a fool`
+  accepted(await autosaveText(organizer, ref, { markdown, revision, formId: newId(), addedIds: [lineId] }))
+  await send({ type: 'remove-line', lineId }, zora)
+
+  expect(codeOf(await write(saveNotes, { markdown }))).toBe('private-text')
+})
+
+it('takes the mended wording again once its item is restored', async () => {
+  const { noteId, send, publish, write, draft } = await aDraftWithTypos()
+  await publish(withTyposMended)
+  const markdown = await draft()
+  await send({ type: 'hide', what: 'line', targetId: noteId })
+  await send({ type: 'restore', what: 'line', targetId: noteId })
+
+  accepted(await write(saveNotes, { markdown }))
+})
+
+it('refuses a text whose hash an earlier release stored', async () => {
+  const { eventId, write } = await aDraftWithTypos()
+  await db().notes.updateMany({ data: { withdrawnHashes: [withdrawnTextHashOf(eventId, wholeItemKeyOf('Call Bo'))] } })
+
+  expect(codeOf(await write(publishNotes, { markdown: '- [ ] Call Bo (Olga)' }))).toBe('private-text')
+})
+
+it('keeps others’ notes in the draft when their topic is hidden', async () => {
+  const { rooms, send, draft } = await aDraftWithTypos()
+  await send({ type: 'hide', what: 'topic', targetId: rooms })
+
+  expect(await draft()).toMatch(/^## Untitled\n.*too? damp.*Book the room/s)
+  expect(await draft()).not.toContain('Rooms')
+})
+
+describe('erasing a person with their texts', () => {
+  it.each(['edit', 'publish'] as const)('takes their mended words out of all that %s stored', async (how) => {
+    const meeting = await aDraftWithTypos()
+    await meeting[how](withTyposMended)
+    await meeting.edit((markdown) => markdown.replace('at Globex.', 'at Globex soon'))
+    await meeting.erase(true)
+
+    expect(await storedNotes()).not.toMatch(/globex|damp|fraud/i)
+    expect(await meeting.draft()).toMatch(/Book the room\n.*Untitled\n.*Ask an auditor/s)
+    expect(await meeting.offers()).toEqual({ fresh: [], leftOut: [] })
+  })
+
+  it('takes what they withdrew earlier, and what an editor cut, out of the versions', async () => {
+    const { zora, send, edit, erase } = await aDraftWithTypos()
+    await edit(withTyposMended)
+    await edit((markdown) => markdown.replace(`- ${typos.note[1]}`, ''))
+    await send({ type: 'remove-takeaway' }, zora)
+    await erase(true)
+
+    expect(await storedNotes()).not.toMatch(/globex|damp/i)
+  })
+
+  it('doesn’t let an open editor bring them back', async () => {
+    const { organizer, ref, edit, erase, notes } = await aDraftWithTypos()
+    await edit(withTyposMended)
+    const { markdown, revision } = await notes()
+    const typed = { markdown: `Hello\n\n${markdown}`, revision }
+    await erase(true)
+
+    accepted(await autosaveText(organizer, ref, { ...typed, formId: newId() }))
+    expect(JSON.stringify(await mergeTypedWithSavedText(organizer, ref, typed))).not.toMatch(/globex|damp|fraud/i)
+    expect(await storedNotes()).not.toMatch(/globex|damp|fraud/i)
+  })
+
+  it('leaves their anonymous topic', async () => {
+    const { publish, erase, draft } = await aDraftWithTypos()
+    await db().topic.updateMany({ where: { title: 'Fraud' }, data: { anonymous: true } })
+    await publish((markdown) => markdown)
+    await erase(true)
+
+    expect(await draft()).toContain('Fraud')
+    expect(await draft()).not.toContain('Globex')
+  })
+})
+
+it('keeps the words of a person who is erased without their texts', async () => {
+  const { publish, erase, draft } = await aDraftWithTypos()
+  await publish(withTyposMended)
+  await erase(false)
+
+  expect(await draft()).toMatch(/damp.*Globex.*Frauds/s)
+})
