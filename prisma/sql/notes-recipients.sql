@@ -2,7 +2,7 @@
 -- subscription. "isDue" is false once they have got their email, or it is too late for it.
 --
 -- `recent` says that it isn't too late for thank-yous. The other arguments are the attendance, which the server defines: the people
--- who are known to have `come`, those who were `let_in` from the waitlist, and whether anyone `counted`.
+-- who are known to have `come`, those on the waitlist whose browser was on the board as a guest (`let_in`), and whether anyone `counted`.
 --
 -- The planner replaces a call with the body, and so skips the reasons that a query leaves out. It can't if an argument is a subquery.
 CREATE FUNCTION notes_recipients(event uuid, recent boolean, come uuid[], let_in uuid[], counted boolean)
@@ -28,9 +28,10 @@ RETURNS TABLE ("email" text, "reason" text, "id" uuid, "isDue" boolean) LANGUAGE
     SELECT p."email", false FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId" WHERE r."eventId" = event AND r."thankedAt" IS NOT NULL)
 
   SELECT * FROM (
-    -- A `guest` had a seat or came. `waitlist` is a subscriber who stayed on it, and still follows the series.
+    -- A `guest` had a seat, or came and reads private notes. `waitlist` brings only published notes: it is an onlooker who came,
+    -- or a subscriber who stayed on the waitlist, and still follows the series.
     -- Someone who got the notes as an added subscriber isn't thanked, even if they are checked in afterwards.
-    SELECT p."email", CASE WHEN seat."had" THEN 'guest' ELSE 'waitlist' END, r."id",
+    SELECT p."email", CASE WHEN seat."had" AND may_get_shared_notes(r) THEN 'guest' ELSE 'waitlist' END, r."id",
            recent AND r."thankedAt" IS NULL AND p."email" NOT IN (SELECT "email" FROM emailed WHERE "byOrganizer")
       FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId",
            LATERAL (SELECT r."status" = 'going' OR r."personId" IN (SELECT unnest(come || let_in)) AS "had") seat

@@ -5,6 +5,7 @@ import { requestNotesAsMember } from '#domains/notes/emails/email-requests'
 import { getNotes, getNotesForEditor } from '#domains/notes/queries'
 import { visitor } from '#lib/auth/actor'
 import { ok } from '#lib/result'
+import { listen } from '#tests/season/boards'
 import { Breach } from '#tests/season/breach'
 import { meetingOf } from '#tests/season/meetings'
 import { inOrder, type Plan } from '#tests/season/plan'
@@ -16,9 +17,9 @@ import { moveServer } from '#tests/season/steps-restore'
 import * as time from '#tests/season/steps-time'
 import { organizerName } from '#tests/season/users'
 import { names, type World } from '#tests/season/world'
-import { valued } from '#tests/support/community/factories'
+import { hour, valued } from '#tests/support/community/factories'
 
-const [guest, asker] = names
+const [guest, asker, onlooker] = names
 
 /** The organizer adds a takeaway, which emails quote, and saves. On the review, she then presses the button for an audience. */
 async function review({ world, event }: Scene, audience: 'shared' | 'published', emailsSubscribers = false) {
@@ -86,26 +87,40 @@ const expectLink = (works: boolean, mailKind = 'event-thanks') =>
     return ok(null)
   })
 
-/** One guest has a seat, one asks for the notes, and the others don't answer. The notes are shared twice, then published. */
+/** Longer waits could reach the series' next date. */
+const wait = step('An hour passes', {}, async ({ world }) => ok(await time.waitUntil(world, world.time + hour)))
+
+const lookOn = stepAbout(onlooker, 'PERSON follows the board of EVENT from home', ({ world, event }) => {
+  const user = world.users.find(({ name }) => name === onlooker)
+  if (!user) throw new Error('There is no onlooker.')
+  return listen({ world, event, user })
+})
+
+/**
+ * One guest has a seat, one looks on from the waitlist, one asks for the notes, and the others don't answer. The notes are shared
+ * twice, then published.
+ */
 export const sharedNotesPlans: fc.Arbitrary<Plan> = fc.record({
-  settings: fc.constant({ mode: 'in-person', repeat: 'weekly', capacity: 3 }),
+  settings: fc.constant({ mode: 'in-person', repeat: 'weekly', capacity: 1 }),
   titles: fc.constant({ series: 'Coffee Chat #1', single: 'Picnic' }),
   steps: inOrder(
     announce,
     rsvpToNext(guest),
+    rsvpToNext(onlooker),
     time.joinOpens,
     time.meetingStarts,
     atLatest(
       inOrder(
         come(guest),
+        lookOn,
         time.meetingEnds,
         stepAbout(asker, 'PERSON asks for the notes of EVENT', ({ person, event }) =>
           requestNotesAsMember(person, event.slug),
         ),
-        ...[share, time.wait, moveServer, expectLink(true), emailSubscribers, stopSharing, expectLink(false)],
+        ...[share, wait, moveServer, expectLink(true), emailSubscribers, stopSharing, expectLink(false)],
         ...[
           shareWithSubscribers,
-          time.wait,
+          wait,
           expectLink(false),
           sendNewLink,
           sendNewLink,
@@ -113,9 +128,9 @@ export const sharedNotesPlans: fc.Arbitrary<Plan> = fc.record({
           pressInOldTab,
           publish,
           pressInOldTab,
-          time.wait,
+          wait,
           emailSubscribers,
-          time.wait,
+          wait,
           expectLink(true),
         ],
       ),

@@ -69,11 +69,12 @@ const table: Record<string, Row> = {
     lasts: true,
     allows: ({ word, meeting }) => meeting.published.has(word.text),
   },
-  'The thank-you and the email to added subscribers quote shared notes': {
+  'The thank-you to the room and the email to added subscribers quote shared notes': {
     kinds: ['name', 'notes', ...boardTexts],
     lasts: true,
-    allows: ({ word, meeting, source }) =>
-      meeting.shared.has(word.text) && ['the email event-thanks', 'the email notes-to-subscriber'].includes(source),
+    allows: ({ word, is, meeting, source }) =>
+      meeting.shared.has(word.text) &&
+      (source === 'the email notes-to-subscriber' || (source === 'the email event-thanks' && is.ofTheRoom)),
   },
   'Editors see the notes that someone has saved': {
     kinds: ['name', 'notes', ...boardTexts],

@@ -24,6 +24,10 @@ it('opens shared notes with their link, but not with the one from before sharing
   expect(await getNotes(visitor, slug, tokens.endedNotesKey)).toBeNull()
 })
 
+it('remembers that those notes were shared, for the choice of their readers', async () => {
+  expect(await db().notes.findFirst({ where: { event: { slug } } })).toMatchObject({ heldBack: true })
+})
+
 it('emails that link to an added subscriber after the ten minutes', async () => {
   const withLink = async () =>
     (await mailsTo({ email: 'uma@example.org' })).filter(({ text }) => text.includes(tokens.notesKey))

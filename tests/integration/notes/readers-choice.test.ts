@@ -1,13 +1,23 @@
-import { expect, it } from 'vitest'
-import { publishNotes, shareNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import { zipSync } from 'fflate'
+import { describe, expect, it } from 'vitest'
+import { importFile } from '#domains/import/run/commands'
+import { publishNotes, saveNotes, shareNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
+import { runNotesAction } from '#domains/notes/editing/commands-api'
 import { upsertManyNotes } from '#domains/notes/editing/commands-with-history'
 import { getLastChoiceOfReaders } from '#domains/notes/editing/readers-choice'
+import { markNotesUnpublished } from '#domains/notes/store'
+import { seedEmptySite } from '#domains/sample/seed'
 import { saveSiteSettings } from '#domains/site/commands'
 import { siteSettings } from '#domains/site/schema'
 import { createSite } from '#domains/site/store'
+import type { Member } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
+import { env } from '#lib/env'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
+import { exported, type Files } from '#tests/integration/support/community'
+import { stopSharing } from '#tests/integration/support/notes'
 import { aMember, anEvent, day, fromNow, valued } from '#tests/support/community/factories'
+import { resetDatabase } from '#tests/support/database/database'
 import { pastSeriesRow } from '#tests/support/database/series-row'
 
 const aSeries = async () => ({ seriesId: (await db().series.create({ data: pastSeriesRow() })).id })
@@ -85,4 +95,50 @@ it('offers nothing after the site’s access has changed, even back', async () =
   expect(await isOffered()).toBeNull()
   await setAccess('public')
   expect(await isOffered()).toBeNull()
+})
+
+describe('notes that had readers', () => {
+  it.each<[string, typeof shareNotes, (olga: Member, id: string) => Promise<unknown>]>([
+    ['Stop sharing', shareNotes, stopSharing],
+    ['Unpublish', publishNotes, (olga, id) => unpublishNotes(olga, id, null)],
+    ['a program ended their link', shareNotes, (olga, id) => runNotesAction(olga, id, { action: 'unpublish' })],
+    ['the site unpublished them', publishNotes, (_, id) => markNotesUnpublished(db(), id, new Date())],
+  ])('start with no choice after %s, whatever was chosen since', async (_, command, takeBack) => {
+    const { olga, chooses, isOffered } = await anOrganizer()
+    const id = await chooses(command)
+    await takeBack(olga, id)
+    // The audit log is kept for a year.
+    await db().auditEntry.deleteMany()
+    await chooses(publishNotes)
+
+    expect([await getLastChoiceOfReaders(olga, id), await isOffered()]).toEqual([null, 'publish'])
+  })
+
+  /** What is offered for shared notes and for a plain draft, once both have moved to a site that publishes its notes. */
+  async function offeredAfterMove(change: (files: Files) => void = () => {}) {
+    await seedEmptySite('Tea')
+    const before = await anOrganizer()
+    const ids = [await before.chooses(shareNotes), await before.chooses(saveNotes)]
+    const files = await exported()
+    change(files)
+
+    await resetDatabase(env().databaseUrl)
+    await seedEmptySite('A new site')
+    const { olga, chooses } = await anOrganizer()
+    valued(await importFile(null, { name: 'export.zip', bytes: Buffer.from(zipSync(Object.fromEntries(files))) }, {}))
+    await chooses(publishNotes)
+    return Promise.all(ids.map((id) => getLastChoiceOfReaders(olga, id)))
+  }
+
+  it('start with no choice after an export and an import', async () => {
+    expect(await offeredAfterMove()).toEqual([null, 'publish'])
+  })
+
+  it('may be any draft of an export that doesn’t tell', async () => {
+    const withoutField = (files: Files) => {
+      for (const [path, bytes] of files)
+        if (path.endsWith('/notes.json')) files.set(path, Buffer.from(`${bytes}`.replaceAll(/,"heldBack":\w+/g, '')))
+    }
+    expect(await offeredAfterMove(withoutField)).toEqual([null, null])
+  })
 })

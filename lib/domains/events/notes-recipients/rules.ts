@@ -8,9 +8,9 @@ export const notesEmailWaitMs = 10 * minuteMs
 
 /** How many people are still to get an email with the notes. No one is counted twice. */
 export type RecipientCounts = {
-  /** They had a seat or came. */
+  /** They had a seat, or came and read the board's private notes. */
   guests: number
-  /** They asked for the notes, couldn't make it or stayed on the waitlist. They get only published notes. */
+  /** They asked for the notes, couldn't make it, stayed on the waitlist or looked on. They get only published notes. */
   others: number
   /** Subscribers whom an organizer has added. */
   added: number

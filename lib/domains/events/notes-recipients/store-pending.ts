@@ -21,7 +21,7 @@ export async function readNotesEmailBacklog(eventId: string): Promise<PendingNot
   return { ...times, ...recipientCountsOf(due, isPublished), offer: subscriberOfferOf(due, isPublished) }
 }
 
-/** Whether a guest who had a seat or came is still due the event's thank-you. */
+/** Whether one of the `guests` is still due the event's thank-you. */
 export async function hasUnthankedGuests(eventId: string): Promise<boolean> {
   const rows = await db().$queryRaw<unknown[]>`
     ${prepared} SELECT 1 FROM ${recipients} WHERE "eventId" = ${eventId}::uuid AND "isDue" AND "reason" = 'guest' LIMIT 1`

@@ -31,11 +31,13 @@ const choicesByAct: Partial<Record<string, 'publish' | 'share'>> = {
 }
 
 /**
- * What an organizer last chose in the event's series. Null under the Chatham House Rule, and if notes of the series were
- * taken back or the site's access has changed since.
+ * What an organizer last chose in the event's series. Null for notes that were once shared or taken back, under the Chatham
+ * House Rule, and if notes of the series were taken back or the site's access has changed since.
  */
 export async function getLastChoiceOfReaders(actor: Actor, eventId: string): Promise<'publish' | 'share' | null> {
   if (!mayPublishNotes(actor)) return null
+
+  if ((await db().notes.count({ where: { eventId, heldBack: true } })) > 0) return null
 
   const [privacy] = await readEventPrivacySettings(db(), [eventId])
   if (privacy?.chathamHouse) return null

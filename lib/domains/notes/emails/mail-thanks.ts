@@ -27,12 +27,13 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     if (!rsvp || rsvp.person.email !== to) return null
     const { event, thankedAt } = rsvp
 
+    // Read before the check, so that no link which is made after it gets into the email.
+    const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
     const subscriptionId = await findActiveSubscriptionId(db(), to)
     const check = await readThankYouCheck(db(), rsvp, subscriptionId !== null)
     if (!check) return null
 
     const { verdict, came, waited } = check
-    const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
     if (!notes || verdict !== 'send') {
       await (verdict === 'unwanted' ? dropUnwantedThankYou(rsvpId, event.id) : markGuestUnthanked(db(), rsvpId))
       return null
