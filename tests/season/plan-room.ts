@@ -20,7 +20,7 @@ const arrive = (who: Who) =>
     scene.user.account ? listen(scene) : join(scene),
   )
 
-const propose = userStep('PERSON proposes a topic for the room of EVENT', ['organizer'], {}, (scene) =>
+const propose = userStep('PERSON proposes a topic for the room of EVENT', [unseated], {}, (scene) =>
   board.proposeTopic(scene, false),
 )
 
@@ -55,7 +55,20 @@ const letIn = userStep('PERSON lets one of those who wait at EVENT in', [scannin
   return done
 })
 
-/** Of five people on a board with private notes, one has a seat, one the room's link, and one is let in. */
+const removeAuthor = userStep(
+  'PERSON removes the topic’s author at EVENT, with their texts',
+  ['organizer'],
+  {},
+  (scene) =>
+    send(scene, ({ topics: [topic] }) =>
+      topic?.authorId ? { type: 'remove-participant', participantId: topic.authorId, words: true } : null,
+    ),
+)
+
+/**
+ * Of five people on a board with private notes, one has a seat, one the room's link, and one is let in. Their notes outlast the
+ * removal of the topic's author.
+ */
 export const roomPlans: fc.Arbitrary<Plan> = fc.record({
   settings: fc.constant({ mode: 'in-person', repeat: 'weekly', capacity: 3 }),
   titles: fc.constant({ series: 'Coffee Chat #1', single: 'Picnic' }),
@@ -72,6 +85,8 @@ export const roomPlans: fc.Arbitrary<Plan> = fc.record({
         letIn,
         moderate({ type: 'renew-code' }),
         ...[scanning, admitted].map(writeNote),
+        removeAuthor,
+        board.undo,
         board.close,
       ),
     ),

@@ -135,6 +135,6 @@ function removalText(keepsContent: boolean): string {
         'They lose their votes but can still follow along. Under the Chatham House Rule, their topics and notes stay. You can let them back in.',
       )
     : t(
-        'They lose their votes but can still follow along. Their topics and notes stay unless you remove those too. Anonymous topics always stay. You can let them back in.',
+        'They lose their votes but can still follow along. Their topics and notes stay unless you remove those too. A topic that’s running or has other people’s notes is then only hidden. Anonymous topics always stay. You can let them back in.',
       )
 }

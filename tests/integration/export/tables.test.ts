@@ -33,7 +33,7 @@ const otherColumns: Record<string, string> = {
   Board: `id version sealed locked clockId clockLengthMs clockEndsAt joinCode
     codeNumber lot paperVoters speakerId deputyId deputyAt lastAt currentTopicId timeboxId timeboxNumber timeboxLengthMs
     timeboxEndsAt timeboxLeftMs clockStartedAt roundId tableCount otherTables`,
-  Topic: 'boardId authorId anonymous hidden sealedInterest paperVotes paperReleased introducerId carriedOwn',
+  Topic: 'boardId authorId anonymous sealedInterest paperVotes paperReleased introducerId carriedOwn',
   Line: 'boardId authorId hidden removed ownerId',
   Notes: 'takenBack withdrawnHashes takenIds sharedAt emailsWaitUntil',
   Resource: 'urlKey sortTitle tagKeys mentionCount meetingCount lastMentionDay',

@@ -1,6 +1,8 @@
 import type { BoardEvent } from '#domains/board/model/board-events'
-import { type Board, findTopic, type Id, type Instant, takenBackTitle } from '#domains/board/model/state'
+import { type Board, findTopic, type Id, type Instant, type Topic, takenBackTitle } from '#domains/board/model/state'
 import { topicsMergedInto } from '#domains/board/model/topic-order'
+import { progressOfBoard } from '#domains/board/rules/going-back'
+import { setTextOrNameHidden } from './people.ts'
 
 /**
  * Anonymizes participants. With `deleteTexts`, also deletes their lines (notes, links and so on) and the texts of their
@@ -46,22 +48,37 @@ export function removeTopic(
 }
 
 /**
- * Removes a participant and their votes. With `deleteTexts`, their lines (notes, links and so on) and topics go too,
- * except topics under discussion. Anonymous topics, and all texts under the Chatham House Rule, stay: removing them
- * would reveal the author.
+ * Removes a participant and their votes. With `deleteTexts`, their lines (notes, links and so on) and topics go too. A
+ * topic that others need is hidden instead. Anonymous topics, and all texts under the Chatham House Rule, stay: removing
+ * them would reveal the author.
  */
 export function removeParticipant(board: Board, participantId: Id, deleteTexts: boolean, at: Instant): BoardEvent[] {
   const removed: BoardEvent = { type: 'participant-removed', participantId, at }
   if (!deleteTexts || board.settings.chathamHouse) return [removed]
-  const gone = new Set<Id>()
-  for (const { id, authorId, anonymous, status } of board.topics.values())
-    if (authorId === participantId && !anonymous && findTopic(board, id) && status !== 'discussing') gone.add(id)
+
+  const topics = [...board.topics.values()].filter(
+    ({ id, authorId, anonymous }) => authorId === participantId && !anonymous && findTopic(board, id),
+  )
+  const needed = topicsNeededByOthers(board, topics, participantId)
+  const gone = new Set(topics.map(({ id }) => id).filter((id) => !needed.includes(id)))
   const lines = [...board.lines.values()].filter(
     (line) => line.authorId === participantId && !gone.has(line.topicId ?? ''),
   )
+
   return [
     ...[...gone].flatMap((topicId) => removeTopic(board, topicId, false, at, gone)),
+    ...needed.flatMap((topicId) => setTextOrNameHidden(board, 'topic', topicId, true, at)),
     ...lines.map(({ id: lineId }): BoardEvent => ({ type: 'line-taken', lineId, at })),
     removed,
   ]
+}
+
+/** Those of an author's topics that are running or have someone else's note. Merged topics share their notes. */
+function topicsNeededByOthers(board: Board, topics: readonly Topic[], authorId: Id): Id[] {
+  const othersLines = progressOfBoard(board).lines.filter((line) => line.authorId !== authorId)
+  const noted = new Set(othersLines.map(({ topicId }) => topicId))
+
+  return topics
+    .filter(({ id, status, mergedInto }) => status === 'discussing' || noted.has(mergedInto ?? id))
+    .map(({ id }) => id)
 }

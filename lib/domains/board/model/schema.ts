@@ -325,7 +325,12 @@ export const boardCommand = z.discriminatedUnion(
     z.strictObject({
       ...personRef,
       type: z.literal('remove-participant'),
-      words: z.literal(true).exactOptional().describe('Also removes their topics and notes.'),
+      words: z
+        .literal(true)
+        .exactOptional()
+        .describe(
+          'Also removes their topics and notes. A topic that is running or has others’ notes is hidden instead.',
+        ),
     }),
     personCommand('readmit-participant'),
     personCommand('make-moderator'),

@@ -1,12 +1,13 @@
 import type { Id, Instant } from '#domains/board/model/state'
 import { checkClosingRoundOpen } from '#domains/board/rules/after-meeting'
 import { placeInNotesOf } from '#domains/board/rules/going-back'
+import { hiddenText } from './hidden-texts.ts'
 import type { BoardView, LineView, TakeawayView } from './view.ts'
 
 /** A meeting's takeaways: those of the closing round, oldest first, and each topic's, in the order of discussion. */
 export type Takeaways = { closing: TakeawayView[]; topics: { topicId: Id; title: string; lines: LineView[] }[] }
 
-/** The takeaways and decisions in a view, without hidden ones and those of hidden topics. */
+/** The takeaways and decisions in a view, without hidden ones. A hidden topic's title is left out for moderators too. */
 export function takeawaysOf({
   closing = [],
   topics,
@@ -16,9 +17,13 @@ export function takeawaysOf({
   return {
     closing: closing.filter(({ hidden }) => !hidden),
     topics: topics
-      .filter(({ hidden, secret }) => !hidden && !secret)
+      .filter(({ secret }) => !secret)
       .toSorted((a, b) => placeInNotesOf(a) - placeInNotesOf(b))
-      .map(({ id, title }) => ({ topicId: id, title, lines: takeawayLines.filter(({ topicId }) => topicId === id) }))
+      .map(({ id, title, hidden }) => ({
+        topicId: id,
+        title: hidden ? hiddenText() : title,
+        lines: takeawayLines.filter(({ topicId }) => topicId === id),
+      }))
       .filter((topic) => topic.lines.length > 0),
   }
 }

@@ -234,6 +234,8 @@ export const recordSchemas = {
     /** The ids and slugs of the topics in the notes, so that `[[links]]` to them keep working. */
     topics: z.array(z.object({ id, title: text, slug: shortText, formerSlugs: z.array(storedSlug) })).default([]),
     fromBoard: flag,
+    /** An export without it doesn't tell whether the notes were shared or taken back. */
+    heldBack: flag.default(true),
     photos: z.array(z.object({ url: shortText.regex(storedPictureUrl), alt: text, width: count, height: count })),
     recordingUrl: url.nullable(),
     slidesUrl: url.nullable(),
@@ -315,6 +317,8 @@ export const recordSchemas = {
     mergedInto: id.nullable(),
     dropped: flag,
     takenBack: flag.optional(),
+    /** A hidden topic has no title or details. It is exported only for the notes below it. */
+    hidden: flag.default(false),
     carriedBoardId: id.nullable(),
     carriedTopicId: id.nullable(),
   }),

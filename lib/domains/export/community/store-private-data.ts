@@ -23,11 +23,18 @@ const queryWithPersonEmail = (order: string, fields: ListQuery['fields'] = {}): 
 
 const eventColumnSql = (column: string, id: string) => `(SELECT e."${column}" FROM "Event" e WHERE e."id" = t."${id}")`
 
-/** SQL condition: neither the topic with the alias `name` nor the one it was merged into is hidden or removed. */
-const topicIsVisibleSql = (
+/** SQL condition: the topic `gone`, or one that was merged into it, has a visible note. */
+const hasVisibleNoteSql = `EXISTS (SELECT FROM "Line" l JOIN "Topic" own ON own."boardId" = l."boardId" AND own."id" = l."topicId"
+  WHERE l."boardId" = gone."boardId" AND gone."id" IN (own."id", own."mergedInto") AND own."status" <> 'removed'
+    AND NOT l."hidden" AND NOT l."removed")`
+
+/** SQL condition: neither the topic with the alias `name` nor the one it was merged into is removed, or hidden without notes. */
+const topicIsExportedSql = (
   name: string,
 ) => `NOT EXISTS (SELECT FROM "Topic" gone WHERE gone."boardId" = ${name}."boardId"
-  AND gone."id" IN (${name}."id", ${name}."mergedInto") AND (gone."hidden" OR gone."status" = 'removed'))`
+  AND gone."id" IN (${name}."id", ${name}."mergedInto") AND (gone."status" = 'removed' OR gone."hidden" AND NOT ${hasVisibleNoteSql}))`
+
+const emptyIfHiddenSql = (column: string) => `CASE WHEN t."hidden" THEN '' ELSE t."${column}" END`
 
 // The SQL version of `votesAreHidden`: votes that organizers can't see on the board yet are not exported.
 const votesAreHiddenSql = `(b."votesHidden" AND (b."stage" = 'running' AND b."voting" OR b."sealed" AND b."phase" IN ('collecting', 'voting')))`
@@ -50,8 +57,7 @@ const announcementsByEmail = `(SELECT "email", array_agg(e."id" ORDER BY e."star
 
 // Under the Chatham House Rule, someone who never opened the board but has a topic there would be revealed as an author.
 const boardReaders = `ARRAY(SELECT p."email" FROM "Participant" a JOIN "Person" p ON p."id" = a."personId" JOIN "Event" e ON e."id" = a."boardId"
-  WHERE a."boardId" = t."id" AND e."notesHidden" AND e."overAt" <= now() AND a."removedAt" IS NULL AND (a."attended" OR a."attendedEarly")
-    AND (a."letIn" OR belongs_to_room(e."id", p."id"))
+  WHERE a."boardId" = t."id" AND e."notesHidden" AND e."overAt" <= now() AND reads_private_notes(e."id", p."id")
     AND (a."listed" OR NOT e."chathamHouse" OR NOT EXISTS (SELECT FROM "Topic" own WHERE own."boardId" = e."id" AND own."authorId" = a."id"))
   ORDER BY p.${byEmail})`
 
@@ -112,9 +118,11 @@ const listQueries: Record<ListName, ListQuery> = {
   },
   topics: {
     order: 't."boardId", t."position"',
-    rest: `JOIN "Board" b ON b."id" = t."boardId" WHERE ${topicIsVisibleSql('t')}`,
+    rest: `JOIN "Board" b ON b."id" = t."boardId" WHERE ${topicIsExportedSql('t')}`,
     fields: {
       eventId: 't."boardId"',
+      title: emptyIfHiddenSql('title'),
+      details: emptyIfHiddenSql('details'),
       // Under the Chatham House Rule, hide when a topic was proposed. Matching that time with the RSVP times would
       // reveal the topic's author.
       proposedAt: `CASE WHEN ${eventColumnSql('chathamHouse', 'boardId')} THEN ${eventColumnSql('createdAt', 'boardId')} ELSE t."proposedAt" END`,
@@ -129,7 +137,7 @@ const listQueries: Record<ListName, ListQuery> = {
   'board-notes': {
     order: 't."boardId", t."position"',
     rest: `LEFT JOIN "Topic" topic ON topic."boardId" = t."boardId" AND topic."id" = t."topicId"
-      WHERE NOT t."hidden" AND NOT t."removed" AND ${topicIsVisibleSql('topic')}`,
+      WHERE NOT t."hidden" AND NOT t."removed" AND ${topicIsExportedSql('topic')}`,
     fields: { eventId: 't."boardId"' },
   },
   resources: {

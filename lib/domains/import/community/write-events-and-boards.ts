@@ -1,3 +1,4 @@
+import { hiddenText } from '#domains/board/view/hidden-texts'
 import { listUnannouncedEvents } from '#domains/events/invitations/store'
 import { requestNotesAfterNo } from '#domains/events/invitations/store-cant-make-it'
 import { correctedInstantsOf } from '#domains/events/rules-corrected-times'
@@ -185,7 +186,11 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
     ],
     // Exports of version 0.3.0 lack `takenBack`, so recognize a withdrawn topic by its placeholder title.
     Topic: topics.map(({ votes: _votes, takenBack, ...topic }) =>
-      onBoard({ ...topic, takenBack: takenBack ?? (topic.title === legacyTakenBackTitle && topic.details === '') }),
+      onBoard({
+        ...topic,
+        ...(topic.hidden && { title: hiddenText() }),
+        takenBack: takenBack ?? (topic.title === legacyTakenBackTitle && topic.details === ''),
+      }),
     ),
     Vote: voted.map(({ eventId, id, votes }) => ({ boardId: eventId, topicId: id, participantId: authorId, votes })),
     Line: lines.map(onBoard),

@@ -2,7 +2,14 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { decide } from '#domains/board/decide/decide'
 import type { BoardCommand } from '#domains/board/model/schema'
-import { type Board, findClosingTakeaway, findTopic, type Settings, votesSpent } from '#domains/board/model/state'
+import {
+  type Board,
+  findClosingTakeaway,
+  findLine,
+  findTopic,
+  type Settings,
+  votesSpent,
+} from '#domains/board/model/state'
 import {
   runningTopicsOf,
   tableNumberOf,
@@ -180,14 +187,16 @@ describe('after any history', () => {
     })
   })
 
-  it('a removed person is never the speaker or acting moderator, and removing their texts takes their named topics off the list', async () => {
-    await always(({ after, command, events }) => {
+  it('a removed person is never the speaker or acting moderator, and removing their texts removes or hides their named topics, and no one else’s note', async () => {
+    await always(({ before, after, command, events }) => {
       for (const id of [...tableNumbers(after).map((table) => tableStateOf(after, table).speakerId), after.deputy?.id])
         if (id) expect(after.participants.get(id)?.removedAt).toBeNull()
       if (!events || command.type !== 'remove-participant' || !command.words || after.settings.chathamHouse) return
       const left = [...after.topics.values()].filter(({ authorId }) => authorId === command.participantId)
-      for (const { status, anonymous } of left)
-        expect(anonymous || status === 'discussing' || status === 'removed').toBe(true)
+      for (const { status, anonymous, hidden } of left) expect(anonymous || hidden || status === 'removed').toBe(true)
+
+      for (const { id, authorId } of before.lines.values())
+        if (authorId !== command.participantId) expect(findLine(after, id)).toEqual(findLine(before, id))
     })
   })
 

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { type Board, votesSpent } from '#domains/board/model/state'
 import { viewBoard } from '#domains/board/view/view'
 import { act, answer, by, discussingTea, minutes, noon, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
@@ -32,9 +32,9 @@ it('does not stop moderators from moderating: after they are removed as particip
   expect(answer(plain, bo, { type: 'set-phase', phase: 'closed' })).toBe('removed-from-board')
 })
 
-it('keeps the current topic, even if its author is removed with all their texts', () => {
+it('hides the current topic, and lets it run on, if its author is removed with all their texts', () => {
   const without = act(discussingTea(), mo, { type: 'remove-participant', participantId: 'ana', words: true })
-  expect(without.topics.get('tea')?.status).toBe('discussing')
+  expect(without.topics.get('tea')).toMatchObject({ status: 'discussing', hidden: true })
   expect(without.current?.topicId).toBe('tea')
   expect(without.participants.get('ana')?.removedAt).not.toBeNull()
 })
@@ -46,6 +46,45 @@ it('also removes topics that are merged into another one of the same author', ()
   expect(viewBoard(without, 'public').topics.map(({ id }) => id)).toEqual(['tea'])
   const back = act(without, mo, { type: 'undo', actId: [...without.acts.keys()].at(-1) ?? '' })
   expect(viewBoard(back, 'public').topics).toMatchObject([{ id: 'tea' }, { id: 'more', merged: [{ id: 'naps' }] }])
+})
+
+describe('other people’s notes below a topic of someone who is removed with their texts', () => {
+  const note = (board: Board, author: typeof ana, topicId: string, text: string) =>
+    act(board, author, { type: 'add-line', id: text, topicId, kind: 'note', text })
+  const removeBo = (board: Board) =>
+    act(board, mo, { type: 'remove-participant', id: 'removal', participantId: 'bo', words: true })
+
+  // Bo proposed Naps, and Ana proposed Tea.
+  it.each([
+    { under: 'naps', merge: null },
+    { under: 'naps', merge: { topicId: 'naps', intoId: 'tea' } },
+    { under: 'naps', merge: { topicId: 'tea', intoId: 'naps' } },
+    { under: 'tea', merge: { topicId: 'naps', intoId: 'tea' } },
+    { under: 'tea', merge: { topicId: 'tea', intoId: 'naps' } },
+  ])('stay, and Undo brings the rest back: %j', ({ under, merge }) => {
+    const noted = note(note(withTopics(), ana, under, 'Keep it short'), bo, 'naps', 'Rude')
+    const before = merge ? act(noted, mo, { type: 'merge-topics', ...merge }) : noted
+
+    const without = removeBo(before)
+    const view = viewBoard(without, 'participant')
+    expect(view.lines).toMatchObject([{ text: 'Keep it short', topicId: merge?.intoId ?? under }])
+    expect(JSON.stringify(view)).not.toMatch(/Naps|Rude/)
+    expect(JSON.stringify(view)).toContain('Tea')
+
+    const back = act(without, mo, { type: 'undo', actId: 'removal' })
+    expect([back.topics, back.lines]).toEqual([before.topics, before.lines])
+  })
+
+  it('can still be restored if they are hidden', () => {
+    const hidden = act(note(withTopics(), ana, 'naps', 'Short'), mo, { type: 'hide', what: 'line', targetId: 'Short' })
+    const restored = act(removeBo(hidden), mo, { type: 'restore', what: 'line', targetId: 'Short' })
+    expect(viewBoard(restored, 'participant').lines).toMatchObject([{ text: 'Short' }])
+  })
+
+  it('don’t keep the topic once a moderator has removed them', () => {
+    const removed = act(note(withTopics(), ana, 'naps', 'Short'), mo, { type: 'remove-line', lineId: 'Short' })
+    expect(removeBo(note(removed, bo, 'naps', 'Rude')).topics.get('naps')?.status).toBe('removed')
+  })
 })
 
 it('still holds after a guest has signed in, but does not remove a member who has joined', () => {

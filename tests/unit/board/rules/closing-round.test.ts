@@ -209,7 +209,10 @@ it('lists the takeaways and decisions of topics in the order of discussion, with
     ['Tea', 'Green'],
     ['Naps', 'Short'],
   ])
-  expect(listed(act(board, mo, { type: 'hide', what: 'topic', targetId: 'naps' }))).toEqual([['Tea', 'Green']])
+  expect(listed(act(board, mo, { type: 'hide', what: 'topic', targetId: 'naps' }))).toEqual([
+    ['Tea', 'Green'],
+    ['Hidden by a moderator', 'Short'],
+  ])
 })
 
 describe('a board’s export', () => {
