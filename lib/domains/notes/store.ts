@@ -144,7 +144,7 @@ export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoa
   const merged = Map.groupBy(rows, ({ mergedInto }) => mergedInto)
   const topics = (merged.get(null) ?? []).flatMap((row) => {
     const topic = toDraftTopic(row, merged.get(row.id) ?? [], names, board.tableNames)
-    if (row.hidden && topic.lines.length === 0) return []
+    if (row.hidden && topic.lines.length === 0 && !topic.merged) return []
 
     // Leave out a dropped or withdrawn topic only if it was never discussed and has no notes. Dropping a topic only
     // stops it from being carried over to later events.

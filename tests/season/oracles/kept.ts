@@ -25,10 +25,7 @@ export function* kept({ world, readings }: Evidence): Iterable<Breach> {
   for (const { user, source, event, value } of readings) {
     if (source !== editor || user.account !== world.organizer || event?.status !== 'published') continue
     if (!isClosed(event) || !isOver(event)) continue
-    const hiddenIds = event.board?.texts.filter(({ hidden }) => hidden).map(({ id }) => id) ?? []
-    const notes = textsOf(world, event).filter(
-      ({ kind, text, under = '' }) => kind !== 'topic' && !isHidden(event, text) && !hiddenIds.includes(under),
-    )
+    const notes = textsOf(world, event).filter(({ kind, text }) => kind !== 'topic' && !isHidden(event, text))
     for (const text of missing(world, notes, value))
       yield new Breach('Kept: each note is in the draft, or offered', `The editor of ${labelOf(event)} lacks ${text}`)
   }
