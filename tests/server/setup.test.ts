@@ -206,7 +206,7 @@ test(
     expect(await goingAt(second)).toBe(0)
 
     // `doctor` finds damage, and `setup` repairs it. It leaves the files of a manual installation as they are.
-    const manualCaddyfile = `{\n\tlocal_certs\n}\n${readFileSync('lib/cli/deploy/Caddyfile', 'utf8')}`
+    const manualCaddyfile = readFileSync('lib/cli/deploy/Caddyfile', 'utf8').replace(/^\{$/m, '{\n\tlocal_certs')
     second.write('/etc/caddy/Caddyfile', manualCaddyfile)
     await second.must('systemctl disable --now quorum && cp lib/cli/deploy/quorum.service /etc/systemd/system/')
     expect(await second.run('sudo -u quorum npm run doctor')).toMatchObject({

@@ -1,15 +1,16 @@
-import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from '#lib/cli/command/data-folder'
 import { Refusal } from '#lib/cli/command/refusal'
 import { isPortFree } from '#lib/db/embedded/port'
 import { earlierDomainsIn } from '#lib/env'
-import { proxyTextOf, readIfExists, redirectTextOf, replaceFile, setupMarker } from './files.ts'
+import { writeCaddyFiles } from './caddy-files.ts'
+import { proxyTextOf, readIfExists, redirectTextOf, setupMarker } from './files.ts'
 import { parseDomain, type Settings } from './questions.ts'
 import { runOrThrow, type SetupStep, succeeds } from './system.ts'
 
-const mainFile = '/etc/caddy/Caddyfile'
-const siteFile = '/etc/caddy/quorum.caddy'
+const folder = '/etc/caddy'
+const mainFile = `${folder}/Caddyfile`
+const siteFile = `${folder}/quorum.caddy`
 
 /** Whether a program other than Caddy listens on port 80 or 443. */
 export async function hasOtherProxy(): Promise<boolean> {
@@ -56,8 +57,8 @@ export function caddyStep(domain: string, port: number, earlier = readServedDoma
       throw new Refusal(`${file} has another site at ${domain}. Remove it, or choose another domain.`)
 
     return {
-      description: `Keep the site in ${file}, and start Caddy`,
-      run: () => restartCaddyWhenItDies().then(() => runOrThrow('systemctl', 'enable', '--now', 'caddy')),
+      description: `Keep the site in ${file}, and start Caddy without logging failed requests`,
+      run: () => restartCaddyWhenItDies().then(() => writeCaddyFiles(folder, null, loadFiles)),
     }
   }
 
@@ -70,8 +71,8 @@ export function caddyStep(domain: string, port: number, earlier = readServedDoma
   const redirects = redirected.length > 0 ? `, and redirect ${redirected.join(', ')} to it` : ''
 
   return {
-    description: `Add ${domain} to Caddy, which gets the certificate${redirects}`,
-    run: () => restartCaddyWhenItDies().then(() => addSite(blocks.join(''))),
+    description: `Add ${domain} to Caddy, which gets the certificate and logs no failed requests${redirects}`,
+    run: () => restartCaddyWhenItDies().then(() => writeCaddyFiles(folder, blocks.join(''), loadFiles)),
   }
 }
 
@@ -83,20 +84,8 @@ async function restartCaddyWhenItDies(): Promise<void> {
   await runOrThrow('systemctl', 'daemon-reload')
 }
 
-/** If Caddy rejects the result, both files are put back, so that its other sites still start after a reboot. */
-async function addSite(text: string): Promise<void> {
-  const [main, site] = [readIfExists(mainFile), readIfExists(siteFile)]
-  try {
-    replaceFile(siteFile, setupMarker + text)
-    if (!/^import (?:\/etc\/caddy\/)?(?:quorum|\*)\.caddy$/m.test(main))
-      writeFileSync(mainFile, `${main}\nimport ${siteFile}\n`)
-    await runOrThrow('caddy', 'adapt', '--config', mainFile)
-    await runOrThrow('systemctl', 'enable', 'caddy')
-    await runOrThrow('systemctl', 'reload-or-restart', 'caddy')
-  } catch (error) {
-    writeFileSync(mainFile, main)
-    if (site) replaceFile(siteFile, site)
-    else rmSync(siteFile, { force: true })
-    throw error
-  }
+async function loadFiles(): Promise<void> {
+  await runOrThrow('caddy', 'adapt', '--config', mainFile)
+  await runOrThrow('systemctl', 'enable', 'caddy')
+  await runOrThrow('systemctl', 'reload-or-restart', 'caddy')
 }

@@ -13,12 +13,12 @@ export const setupMarker = '# Written by Quorum’s setup, which replaces this f
 export const readIfExists = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '')
 
 /** Writes a file atomically, so that a failure can't lose the site's secret. */
-export function replaceFile(file: string, text: string, { mode = 0o644, gid = 0 } = {}): void {
+export function replaceFile(file: string, text: string, { mode = 0o644, gid = -1 } = {}): void {
   const draft = `${file}.new`
   mkdirSync(dirname(file), { recursive: true })
   rmSync(draft, { force: true })
   writeFileSync(draft, text, { flag: 'wx', mode: 0o600, flush: true })
-  chownSync(draft, 0, gid)
+  chownSync(draft, -1, gid)
   chmodSync(draft, mode)
   renameSync(draft, file)
 }
@@ -39,8 +39,17 @@ export function commandTextOf(folder: string, script: string): string {
     .replace(/^script=.*/m, `script=${script}`)
 }
 
+const caddyGlobalBlock = /^\{\n(.*?)^\}\n\n/ms
+
+/** The lines inside our Caddyfile's block of global options. */
+export const caddyGlobalOptions = (): string => caddyGlobalBlock.exec(exampleOf('Caddyfile'))?.[1] ?? ''
+
+/** Without Caddy's global options, which can't stand in a file that is imported after other sites. */
 export function proxyTextOf(example: 'Caddyfile' | 'nginx.conf', domain: string, port: number): string {
-  return exampleOf(example).replaceAll('meet.example.org', domain).replaceAll(':3000', `:${port}`)
+  return exampleOf(example)
+    .replace(caddyGlobalBlock, '')
+    .replaceAll('meet.example.org', domain)
+    .replaceAll(':3000', `:${port}`)
 }
 
 export function redirectTextOf(earlier: string, domain: string, port: number): string {
