@@ -41,7 +41,8 @@ export async function saveSettings(_before: FormState, form: FormData): Promise<
     },
     done: redirectAfterSaving,
     stale: async (actor, _input, values) => {
-      const theirs = settingsFormValuesOf(await getSite(), await getSiteTexts(), await getMemberDomains(actor))
+      const { admitted } = await getMemberDomains(actor)
+      const theirs = settingsFormValuesOf(await getSite(), await getSiteTexts(), admitted)
       return mergeSettingsEdit(values, theirs)
     },
   })

@@ -6,6 +6,7 @@ import { OrganizePage } from '#app/organize/organize-frame.tsx'
 import { EmbedSnippetsSection } from '#components/events/embed-snippets-section.tsx'
 import { BackupSection } from '#components/health/backup-section.tsx'
 import { PageHeader } from '#components/layout/page.tsx'
+import { IgnoredDomainsNotice } from '#components/site/ignored-domains-notice.tsx'
 import { SettingsForm } from '#components/site/settings-form.tsx'
 import { settingsFormValuesOf } from '#components/site/settings-form-values.ts'
 import { FlashMessage } from '#components/ui/flash-message.tsx'
@@ -36,11 +37,12 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
         <FlashMessage key={since} title={t('Saved. It’s live on every page.')} className="mb-8" />
       ) : null}
       <PageHeader title={t('Site settings')} />
+      {isMembersOnly(site) ? <IgnoredDomainsNotice domains={memberDomains.ignored} /> : null}
       <SettingsForm
         key={`form-${since}`}
         who={actor.id}
         action={saveSettings}
-        values={settingsFormValuesOf(site, texts, memberDomains)}
+        values={settingsFormValuesOf(site, texts, memberDomains.admitted)}
         zones={zoneOptions()}
         logoVersion={site.logoVersion}
         access={site.access}

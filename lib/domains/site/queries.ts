@@ -7,6 +7,7 @@ import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { cutAtSentence } from '#lib/text/leading-sentences'
 import { t } from '#lib/translation/t'
 import { mayEditSite } from './policy.ts'
+import type { MemberDomains } from './rules-public-providers.ts'
 import * as store from './store.ts'
 import {
   isMembersOnly,
@@ -51,8 +52,8 @@ export async function getSiteTexts(): Promise<SiteTexts> {
 }
 
 /** The email domains at which anyone may join a site for members only. For organizers. */
-export async function getMemberDomains(actor: Actor): Promise<string[]> {
-  return mayEditSite(actor) ? store.readMemberDomains(db()) : []
+export async function getMemberDomains(actor: Actor): Promise<MemberDomains> {
+  return mayEditSite(actor) ? store.readMemberDomains(db()) : { admitted: [], ignored: [] }
 }
 
 /**

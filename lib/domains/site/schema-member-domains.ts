@@ -2,12 +2,9 @@ import { z } from 'zod'
 import { emailAddress, prose } from '#lib/text/schemas'
 import { cutAtWord } from '#lib/text/unicode'
 import { t, tField } from '#lib/translation/t'
+import { isPublicProvider, publicProviderMessage } from './rules-public-providers.ts'
 
 const maxDomains = 50
-
-/** The best-known domains at which anyone can get an address. Listing one would open the site to everyone. */
-const publicProviders =
-  /^(?:(?:gmail|googlemail|outlook|hotmail|live|yahoo|icloud|me|aol|protonmail|qq)\.com|proton\.me|gmx\.(?:com|de|net)|web\.de)$/
 
 /** The domain as it stands in a stored address. A whole address gives null, rather than admit its whole domain. */
 function domainOf(typed: string): string | null {
@@ -22,9 +19,7 @@ function problemOf(typed: string): string | null {
       text: cutAtWord(typed, 80),
     })
 
-  return publicProviders.test(domain)
-    ? t('Anyone can get an address at {domain}. Add those people one by one instead.', { domain })
-    : null
+  return isPublicProvider(domain) ? publicProviderMessage(domain) : null
 }
 
 /** Email domains, separated by spaces, commas or semicolons. */

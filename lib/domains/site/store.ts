@@ -4,6 +4,7 @@ import { asPrismaJson } from '#lib/db/json'
 import { env } from '#lib/env'
 import { languageOf } from '#lib/language'
 import { paths } from '#lib/paths'
+import { type MemberDomains, sortMemberDomains } from './rules-public-providers.ts'
 import { defaultBoard, mapBoardSettings } from './schema-board-defaults.ts'
 import {
   type BoardDefaults,
@@ -95,8 +96,9 @@ export async function saveSite(tx: Tx, row: SiteRow, now: Date): Promise<void> {
 type AccessSettings = { access?: SiteAccess | undefined; memberDomains?: string[] | undefined }
 
 /** The domains are not in `SiteView`, so that no page passes them to a browser by accident. */
-export async function readMemberDomains(tx: Tx): Promise<string[]> {
-  return (await tx.site.findUnique({ where: { id: siteId }, select: { memberDomains: true } }))?.memberDomains ?? []
+export async function readMemberDomains(tx: Tx): Promise<MemberDomains> {
+  const site = await tx.site.findUnique({ where: { id: siteId }, select: { memberDomains: true } })
+  return sortMemberDomains(site?.memberDomains)
 }
 
 /** Saves the given fields, and keeps the others. After closing a site, call `waitForAllServers`. */

@@ -134,6 +134,23 @@ describe('importing it', () => {
     expect(await fingerprint(env().databaseUrl)).toEqual(before)
   })
 
+  it('leaves out the domain of a public provider, and says so', async () => {
+    const files = new Map(await theirExport())
+    const site = { ...jsonOf(files, 'site'), memberDomains: ['outlook.de', 'staff.example.org'] }
+    files.set('private/site.json', Buffer.from(JSON.stringify(site)))
+    await seedEmptySite('A new site')
+
+    const { problems } = valued(await tryImport(files))
+
+    expect(await accessSettings()).toEqual(theirSettings)
+    expect(problems.map(({ message }) => message)).toEqual(
+      expect.arrayContaining([
+        'Anyone with an email address at staff.example.org can join.',
+        expect.stringContaining('Anyone can get an address at outlook.de.'),
+      ]),
+    )
+  })
+
   const subscriber = { email: 'sam@example.org', source: 'home', askedAt: new Date(), confirmedAt: new Date() }
 
   it.each([

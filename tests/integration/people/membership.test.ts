@@ -13,7 +13,7 @@ import { enqueueMail } from '#domains/mail/outbox'
 import { confirmNotesRequest, requestNotesByEmail } from '#domains/notes/emails/email-requests'
 import { blockAddress, blockPerson } from '#domains/organize/commands-block-person'
 import { requestSignIn, signInByCode, signInByLink, signInByProvider } from '#domains/people/commands'
-import { checkFormAddress, countMembers, mayJoin } from '#domains/people/person/membership'
+import { admitsByDomain, checkFormAddress, countMembers, mayJoin } from '#domains/people/person/membership'
 import { getPeoplePage, getSignInRequest } from '#domains/people/queries'
 import {
   applySubscriptionLinkAction,
@@ -153,6 +153,14 @@ describe('who may join', () => {
     await closeSite(['example.org'])
 
     expect(await admits(email)).toBe(admitted)
+  })
+
+  it('is no stranger at a public provider that the site has stored', async () => {
+    await closeSite(['hotmail.co.uk'])
+    expect([await admits('stranger@hotmail.co.uk'), await admitsByDomain()]).toEqual([false, false])
+
+    await closeSite(['hotmail.co.uk', 'example.org'])
+    expect([await admits('ana@example.org'), await admitsByDomain()]).toEqual([true, true])
   })
 
   it('still is someone whose domain was removed', async () => {

@@ -13,6 +13,7 @@ import { fillInTagDefinitions } from '#domains/resources/tags/tags'
 import { convertPicture } from '#domains/site/pictures/queries'
 import { type PictureType, pictureTypeOf } from '#domains/site/pictures/rules'
 import { createPicture, isPictureStored } from '#domains/site/pictures/store'
+import { sortMemberDomains } from '#domains/site/rules-public-providers'
 import { readSiteTexts, saveAccessSettings, saveLogo, saveSiteText } from '#domains/site/store'
 import { siteTextKeys } from '#domains/site/view'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
@@ -94,7 +95,7 @@ async function insertCommunityRecords(
     // `access` is left out, so that no import opens a site.
     const { logo: _file, access: _access, memberDomains, ...settings } = community.site
     await store.replaceSiteSettings(tx, settings)
-    if (memberDomains) await saveAccessSettings(tx, { memberDomains })
+    if (memberDomains) await saveAccessSettings(tx, { memberDomains: sortMemberDomains(memberDomains).admitted })
     await saveLogo(tx, logo, new Date())
     // Clear the texts that the export lacks, or this site's default texts would show in their place.
     for (const key of siteTextKeys)

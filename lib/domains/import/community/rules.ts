@@ -3,6 +3,7 @@ import type { ListName, Lists, RecordOf, SiteRecord } from '#domains/export/comm
 import { dayInWords } from '#domains/export/community/view-static-pages'
 import type { ExportRow, ItemKind, Origin, Problem } from '#domains/import/planned-item-types'
 import { textLabels } from '#domains/import/view'
+import { publicProviderMessage, sortMemberDomains } from '#domains/site/rules-public-providers'
 import { isMembersOnly } from '#domains/site/view'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
@@ -95,10 +96,12 @@ export const isMembersOnlyExport = ({ site }: CommunityPlan): boolean => site !=
 
 /** Says who may join once these settings are the site's. */
 export function domainWarningsOf(site: SiteRecord | null, file: string): Problem[] {
-  if (!site?.memberDomains?.length) return []
+  const { admitted, ignored } = sortMemberDomains(site?.memberDomains)
 
-  const domains = site.memberDomains.join(', ')
-  return [{ file, line: null, message: t('Anyone with an email address at {domains} can join.', { domains }) }]
+  return [
+    admitted.length > 0 && t('Anyone with an email address at {domains} can join.', { domains: admitted.join(', ') }),
+    ...ignored.map(publicProviderMessage),
+  ].flatMap((message) => (message ? { file, line: null, message } : []))
 }
 
 /** The unique keys of each list in an export. The fields of a compound key are separated by spaces. */

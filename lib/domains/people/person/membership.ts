@@ -1,3 +1,4 @@
+import { isPublicProvider, sortMemberDomains } from '#domains/site/rules-public-providers'
 import { type Actor, isOrganizer, isOwnEmail } from '#lib/auth/actor'
 import { isSiteClosed } from '#lib/auth/site-access'
 import { db, type Tx } from '#lib/db/client'
@@ -28,7 +29,7 @@ async function readAdmission(tx: Tx, email: string): Promise<'admitted' | 'only-
 
   if (isBlocked) return 'refused'
   if (Object.values(reasons).includes(true)) return 'admitted'
-  return isAtListedDomain ? 'only-by-domain' : 'refused'
+  return isAtListedDomain && !isPublicProvider(email.split('@')[1] ?? '') ? 'only-by-domain' : 'refused'
 }
 
 /** `mayJoin` with its refusal. Only for someone who has proven the address, since it tells whether it is a member's. */
@@ -61,7 +62,8 @@ export async function checkMayJoinByProvider(tx: Tx, email: string, isCurrent: b
 
 /** Whether the site is for members only, and lists a domain. Strangers may know that, but not which. */
 export async function admitsByDomain(): Promise<boolean> {
-  return (await db().site.count({ where: { access: 'members', memberDomains: { isEmpty: false } } })) > 0
+  const site = await db().site.findFirst({ where: { access: 'members' }, select: { memberDomains: true } })
+  return sortMemberDomains(site?.memberDomains).admitted.length > 0
 }
 
 /** On a site for members only, a form takes only the member's own address. All other addresses get the same refusal. */
