@@ -1,6 +1,8 @@
+import { globSync, readFileSync } from 'node:fs'
 import type { APIRequestContext } from '@playwright/test'
 import { DomUtils, parseDocument } from 'htmlparser2'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { currentBuildFolder } from '#lib/cli/serve/build'
 import { newProgram, siteUrl } from '#tests/site/support/shared-site'
 import { aMeeting } from '#tests/support/database/dump'
 import { askRaw, speakRaw } from '#tests/support/network/raw'
@@ -157,4 +159,11 @@ test('the board has few scripts, because the build merges small ones', async () 
   expect(scripts.size).toBeGreaterThan(0)
   // It has 7 with `turbopackChunking` in next.config.ts, and 13 without.
   expect(scripts.size).toBeLessThanOrEqual(10)
+})
+
+test('no script has the list of public email providers', () => {
+  const scripts = globSync(`${currentBuildFolder()}/static/**/*.js`)
+
+  expect(scripts.length).toBeGreaterThan(0)
+  expect(scripts.filter((file) => readFileSync(file, 'utf8').includes('hotmail.co.uk'))).toEqual([])
 })

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { aReminderLink } from '#tests/site/support/reminder-link'
 import { type SecondProcess, startSecondProcess } from '#tests/site/support/second-process'
 import { aMeetingWithSharedNotes } from '#tests/site/support/secret-drafts'
@@ -237,6 +237,16 @@ test('the subscribe page leads a member to their settings', async () => {
   const answer = await get(`${siteUrl}/subscribe`, world.cookies.attendee)
 
   expect(answer.headers.get('location')).toBe('/settings#invitations')
+})
+
+test('the settings name a stored public provider, and leave it out of the form', async () => {
+  onTestFinished(async () => void (await site.client.query(`UPDATE "Site" SET "memberDomains" = '{}'`)))
+  await site.client.query(`UPDATE "Site" SET "memberDomains" = '{hotmail.co.uk,team.example.org}'`)
+
+  const page = await (await get(`${siteUrl}/organize/settings`, world.cookies.organizer)).text()
+
+  expect(page).toContain('We took hotmail.co.uk off your email domains.')
+  expect(page).toContain('value="team.example.org"')
 })
 
 test('tells crawlers to stay out, and opens again on every server', async () => {
