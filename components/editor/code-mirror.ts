@@ -11,6 +11,7 @@ import type { LinkCompletion } from './editor-actions.tsx'
 import { findAndReplace } from './find-and-replace.ts'
 import { highlightNames } from './highlight-names.ts'
 import { indentLists } from './indent-lists.ts'
+import { pasteFormatted } from './paste-formatted.ts'
 
 const highlighting = HighlightStyle.define([
   { tag: tags.heading, fontWeight: '700', color: 'var(--rim)' },
@@ -121,6 +122,7 @@ export function mountCodeMirror(
       // Don't use CodeMirror's `markdown()` here: it would add parsers for HTML, CSS and JavaScript to the bundle.
       markdownLanguage,
       pasteURLAsLink,
+      pasteFormatted(),
       syntaxHighlighting(highlighting),
       autocompletion({ override: [linkCompletionSource(host.findLinks)], icons: false, activateOnTypingDelay: 250 }),
       findAndReplace(),

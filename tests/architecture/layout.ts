@@ -138,7 +138,7 @@ export const maxLooseFiles = 16
 
 /** The part of the kernel that also runs in browsers: no clock, no IO. */
 export const browserKernel =
-  /^lib\/(?:result|ids|paging|paths|path-classes|theme-css|language|singleton|tracking|(?:text|time)\/[\w-]+|auth\/(?:actor|personal-links|seat-warning)|translation\/(?:t|compile-english|areas)|markdown\/(?:as-typed|comments|direction|escape|excerpt|footnotes|formulas|headings|limits|links|mail-html|plain-text|preformatted|remark-formulas|render|segments|urls|wiki|without-pictures)|http\/(?:handler\/api-operation|color-themes))\.ts$/
+  /^lib\/(?:result|ids|paging|paths|path-classes|theme-css|language|singleton|tracking|(?:text|time)\/[\w-]+|auth\/(?:actor|personal-links|seat-warning)|translation\/(?:t|compile-english|areas)|markdown\/(?:as-typed|clean-up-node|comments|direction|escape|excerpt|footnotes|formulas|headings|html-to-markdown|limits|links|mail-html|pasted-html|pasted-lists|plain-text|preformatted|remark-formulas|render|segments|serialize-blocks|syntax-tree-helpers|urls|wiki|without-pictures)|http\/(?:handler\/api-operation|color-themes))\.ts$/
 
 /**
  * Files of domains that all domains may use: the mail outbox with its kinds of email, and the search SQL for pg_trgm.

@@ -81,6 +81,28 @@ test('an organizer writes notes with a link, pictures and a photo', async ({ pag
   expect(complaints).toEqual([])
 })
 
+test('formatted text is pasted as Markdown, or on request as plain text', async ({ page, context }) => {
+  const complaints = await listenForComplaints(context)
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await openDraft(page, 'Before')
+  await page.evaluate(() => {
+    const html = '<h2>Clocks</h2><ul><li>Read <a href="https://example.org/paper">the paper</a></li></ul>'
+    return navigator.clipboard.write([new ClipboardItem({ 'text/html': html, 'text/plain': 'Clocks\nRead the paper' })])
+  })
+
+  await field(page).press('ControlOrMeta+End')
+  await page.keyboard.press('ControlOrMeta+V')
+  await expect(typed(page)).toHaveValue('Before\n\n## Clocks\n\n- Read [the paper](https://example.org/paper)')
+
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(typed(page)).toHaveValue('Before')
+
+  await page.keyboard.press('ControlOrMeta+Shift+V')
+  await page.keyboard.type('.')
+  await expect(typed(page)).toHaveValue('BeforeClocks\nRead the paper.')
+  expect(complaints).toEqual([])
+})
+
 test('a save waits for a picture that is still uploading, and typing goes on below the picture', async ({ page }) => {
   const { editor } = await openDraft(page, 'Photos:')
   const arrival = Promise.withResolvers<void>()

@@ -1,3 +1,5 @@
+import { unwrapUrl, urlInParametersOf } from '#lib/text/unwrap-url'
+
 /** Matches meeting URLs of the big video call services, and any URL that carries a passcode. */
 const knownCallUrl =
   /^https?:\/\/(?:[\w-]+\.)*(?:zoom(?:gov)?\.(?:us|com)\/(?:j|my|w|s|u|wc|skype|meetings)|meet\.google\.com|tel\.meet|teams\.(?:microsoft|live)\.com|meet\.jit\.si|8x8\.vc|(?<!(?:www|blog|help)\.)(?:whereby|webex|gotomeeting)\.com|gotomeet\.me|join\.skype\.com|chime\.aws|facetime\.apple\.com)\/[^\s]|[?&#](?:pwd|pass(?:code|word)|pin)=/i
@@ -31,20 +33,3 @@ export function classifyUrl(written: string): UrlKind {
 
 /** Whether an address is at a site that holds no calls, such as Luma or YouTube. */
 export const isKnownPublicSite = (url: string): boolean => publicHost.test(URL.parse(url)?.hostname ?? '')
-
-const redirectUrl = /^https?:\/\/(?:(?:www\.)?google\.[a-z.]+\/url\?|[\w.-]+\.safelinks\.protection\.|urldefense\.)/i
-
-const urlInParametersOf = (url: string) =>
-  url.length < 4000
-    ? URL.parse(url)
-        ?.searchParams.values()
-        .find((value) => /^https?:\/\//i.test(value))
-    : undefined
-
-/** Where a link leads that Google, Outlook or Proofpoint has wrapped. The wrapper can hold its recipient's address. */
-export function unwrapUrl(url: string): string {
-  if (!redirectUrl.test(url)) return url
-  const escaped = url.includes('/v2/url?') ? url.replaceAll('-', '%').replaceAll('_', '/') : url
-  const target = /\/v3\/__(http.{1,2000}?)__;/.exec(url)?.[1] ?? urlInParametersOf(escaped)
-  return target ? unwrapUrl(target) : url
-}

@@ -1,6 +1,6 @@
 import type { PhrasingContent } from 'mdast'
 import { type CallFinding, removeCallDetails } from '#domains/import/calls/remove-call-details-from-text'
-import { nodesIn } from '#domains/import/markdown/syntax-tree-helpers'
+import { nodesIn } from '#lib/markdown/syntax-tree-helpers'
 
 type LabeledText = { label: string; text: string; nodes: PhrasingContent[] }
 

@@ -1,4 +1,4 @@
-import { nodesIn, textOf } from '#domains/import/markdown/syntax-tree-helpers'
+import { nodesIn, textOf } from '#lib/markdown/syntax-tree-helpers'
 import type { DatedRow } from './dated-rows.ts'
 import { titleCellOf } from './row-title.ts'
 

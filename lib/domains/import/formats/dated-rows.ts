@@ -1,6 +1,5 @@
 import type { List, ListItem, Paragraph, PhrasingContent, RootContent, Table, TableRow } from 'mdast'
 import { findDate, findDateInContext, findLabeledDate, findYear } from '#domains/import/find-dates-and-times'
-import { textNode, textOf, withChildren } from '#domains/import/markdown/syntax-tree-helpers'
 import type { FoundDate } from '#domains/import/planned-item-types'
 import {
   dateInBulletOf,
@@ -9,6 +8,7 @@ import {
   isOnlyDate,
   weekday,
 } from '#domains/import/sets/meeting-dates'
+import { textNode, textOf, withChildren } from '#lib/markdown/syntax-tree-helpers'
 
 /** A table's cell with its column's label, or the first paragraph of a list item. */
 export type Cell = { label: string; text: string; nodes: PhrasingContent[] }

@@ -1,11 +1,11 @@
 import { z } from 'zod'
 import { checkItemCount } from '#domains/import/files/check-item-count'
-import { blockToMarkdown } from '#domains/import/markdown/serialize-blocks'
-import { textNode } from '#domains/import/markdown/syntax-tree-helpers'
 import { fieldToSiteMarkdown } from '#domains/import/markdown/to-site-markdown'
 import type { PlannedTopic, ReaderContext } from '#domains/import/planned-item-types'
 import { yieldIfBusy } from '#domains/import/yield-to-event-loop'
 import { escapeMarkdown } from '#lib/markdown/escape'
+import { blockToMarkdown } from '#lib/markdown/serialize-blocks'
+import { textNode } from '#lib/markdown/syntax-tree-helpers'
 import { t } from '#lib/translation/t'
 
 const text = z.string().catch('')

@@ -1,11 +1,11 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { PlannedResource } from '#domains/import/planned-item-types'
 import type { ResourceKind } from '#domains/resources/library/view'
+import { lineOf, textOf } from '#lib/markdown/syntax-tree-helpers'
 import { leadingSentences } from '#lib/text/leading-sentences'
 import { t } from '#lib/translation/t'
 import { countLinkFields, isGenericLinkText, isUrlText, linkFromFields, resourceOf } from './link-to-resource.ts'
 import type { Document } from './parse-into-sections.ts'
-import { lineOf, textOf } from './syntax-tree-helpers.ts'
 import { findTitleBeforeLabel } from './title-before-label.ts'
 import { externalUrlOf } from './to-site-markdown.ts'
 

@@ -1,6 +1,6 @@
-import { unwrapUrl } from '#domains/import/calls/classify-video-call-url'
 import type { Origin, PlannedResource, ReaderContext } from '#domains/import/planned-item-types'
 import type { ResourceKind } from '#domains/resources/library/view'
+import { unwrapUrl } from '#lib/text/unwrap-url'
 import { t } from '#lib/translation/t'
 
 const kindPatterns: readonly [RegExp, ResourceKind][] = [

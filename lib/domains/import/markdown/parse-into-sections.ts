@@ -5,6 +5,7 @@ import type { ReaderContext } from '#domains/import/planned-item-types'
 import { limits } from '#domains/import/view'
 import { yieldIfBusy } from '#domains/import/yield-to-event-loop'
 import { blockFormula } from '#lib/markdown/formulas'
+import { lineOf, nodesIn, textOf } from '#lib/markdown/syntax-tree-helpers'
 import { t } from '#lib/translation/t'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
 import { removeHiddenContent } from './hidden-content.ts'
@@ -19,7 +20,6 @@ import {
   tableStart,
 } from './parse-into-blocks.ts'
 import { splitDatedTables } from './split-dated-tables.ts'
-import { lineOf, nodesIn, textOf } from './syntax-tree-helpers.ts'
 import {
   mapOutsideCode,
   removeTemplateVariables,

@@ -2,8 +2,8 @@ import type { RootContent, TableCell } from 'mdast'
 import { quoteFoundCallDetails } from '#domains/import/calls/extract-video-call-details'
 import { passcodeWord } from '#domains/import/calls/remove-call-details-from-text'
 import type { ReaderContext } from '#domains/import/planned-item-types'
+import { lineOf, nodesIn, textOf } from '#lib/markdown/syntax-tree-helpers'
 import { t } from '#lib/translation/t'
-import { lineOf, nodesIn, textOf } from './syntax-tree-helpers.ts'
 
 /** Matches a word that announces a passcode. */
 export const passcodeLabel = new RegExp(String.raw`(?:${passcodeWord}|zoom code)s?(?!\p{sc=Latin})`, 'iu')

@@ -1,7 +1,7 @@
 import type { Nodes } from 'mdast'
 import type { ReaderContext } from '#domains/import/planned-item-types'
+import { textOf } from '#lib/markdown/syntax-tree-helpers'
 import { parseEmbeddedText } from './parse-into-sections.ts'
-import { textOf } from './syntax-tree-helpers.ts'
 
 /** Stands before the place while it is parsed, so that "1. Stock" doesn't begin a list. */
 const prefix = 'x '

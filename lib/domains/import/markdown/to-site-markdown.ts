@@ -1,16 +1,23 @@
 import type { Image, Link, RootContent } from 'mdast'
-import { unwrapUrl } from '#domains/import/calls/classify-video-call-url'
 import type { ReaderContext } from '#domains/import/planned-item-types'
 import { limits } from '#domains/import/view'
 import { blockFormula, inlineFormula } from '#lib/markdown/formulas'
 import { linkTargetToUrl } from '#lib/markdown/links'
+import { blockToMarkdown } from '#lib/markdown/serialize-blocks'
+import {
+  hasInlineChildren,
+  lineOf,
+  mergeTextNodes,
+  textNode,
+  textOf,
+  withChildren,
+} from '#lib/markdown/syntax-tree-helpers'
 import { findUrls } from '#lib/markdown/urls'
+import { unwrapUrl } from '#lib/text/unwrap-url'
 import { t } from '#lib/translation/t'
 import { popFrontMatterField } from './front-matter.ts'
 import { baseNameOf, type Document, htmlFile, parseEmbeddedText } from './parse-into-sections.ts'
 import { emptyPasscodeColumns } from './passcode-columns.ts'
-import { blockToMarkdown } from './serialize-blocks.ts'
-import { hasInlineChildren, lineOf, mergeTextNodes, textNode, textOf, withChildren } from './syntax-tree-helpers.ts'
 
 /**
  * How to convert line breaks, depending on how the site will show the text.

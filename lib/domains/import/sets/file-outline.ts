@@ -1,5 +1,4 @@
 import { decodeHTMLStrict } from 'entities'
-import { unwrapUrl } from '#domains/import/calls/classify-video-call-url'
 import { mayInvite } from '#domains/import/calls/remove-call-details-from-text'
 import { findDateInPath, findDay, findMonth } from '#domains/import/find-dates-and-times'
 import { splitFrontMatter } from '#domains/import/markdown/front-matter'
@@ -9,6 +8,7 @@ import { baseNameOf } from '#domains/import/markdown/parse-into-sections'
 import { withoutFencedCode } from '#domains/import/markdown/to-standard-markdown'
 import type { FactLine } from '#domains/import/planned-item-types'
 import { findUrls } from '#lib/markdown/urls'
+import { unwrapUrl } from '#lib/text/unwrap-url'
 import { type SourceLine, unrelatedDateLabel } from './meeting-dates.ts'
 
 /** What the decisions for a set need of a file. It comes from lines, as the syntax trees of a set may not fit in memory. */

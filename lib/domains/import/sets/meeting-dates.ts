@@ -10,9 +10,9 @@ import {
   findYear,
 } from '#domains/import/find-dates-and-times'
 import { baseNameOf, blocksIn, type Document, type Section } from '#domains/import/markdown/parse-into-sections'
-import { lineOf, textOf, textOutsideFencesOf } from '#domains/import/markdown/syntax-tree-helpers'
 import type { FoundDate } from '#domains/import/planned-item-types'
 import { yieldIfBusy } from '#domains/import/yield-to-event-loop'
+import { lineOf, textOf, textOutsideFencesOf } from '#lib/markdown/syntax-tree-helpers'
 
 // Finds the dates of meetings in a text: for the whole file, and for each of its sections.
 

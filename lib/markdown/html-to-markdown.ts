@@ -30,9 +30,12 @@ const parser = unified().use(rehypeParse, { fragment: true }).freeze()
 const converter = unified().use(rehypeRemark, { newlines: true, document: false }).freeze()
 const blockConverter = unified().use(rehypeRemark, { newlines: true }).freeze()
 
+/** Changes the element around the parsed HTML, before it is converted. */
+type Prepare = (element: Element) => void
+
 /** Converts HTML to Markdown blocks, since the site would show HTML as text. Null if it is nested too deeply. */
-export function blocksOfHtml(html: string): RootContent[] | null {
-  return htmlToMarkdownNodes(`<div>${html}</div>`, blockConverter)
+export function blocksOfHtml(html: string, prepare?: Prepare): RootContent[] | null {
+  return htmlToMarkdownNodes(`<div>${html}</div>`, blockConverter, prepare)
 }
 
 /** Converts the inline HTML in a paragraph to Markdown nodes. The parser gives each tag as a separate node. */
@@ -86,9 +89,11 @@ export function flattenToInline(nodes: readonly RootContent[]): RootContent[] {
 export const isBlock = (node: RootContent | undefined): boolean =>
   /^(?:paragraph|heading|list|listItem|blockquote|code|table\w*|thematicBreak)$/.test(node?.type ?? '')
 
-function htmlToMarkdownNodes(html: string, processor: typeof converter): RootContent[] | null {
+function htmlToMarkdownNodes(html: string, processor: typeof converter, prepare?: Prepare): RootContent[] | null {
   if (isTooNested(html)) return null
   const tree = parser.parse(html)
+  for (const node of tree.children) if (node.type === 'element') prepare?.(node)
+
   const summaries = new Set<number | undefined>()
   normalizeHtmlTree(tree, summaries)
   const { children } = processor.runSync(tree)

@@ -2,8 +2,8 @@ import type { ListItem, Parents, RootContent, Text } from 'mdast'
 import remarkGfm from 'remark-gfm'
 import remarkStringify, { type Options } from 'remark-stringify'
 import { unified } from 'unified'
-import { isTooSlowToParse } from '#lib/markdown/limits'
-import { parseStoredMarkdown } from '#lib/markdown/render'
+import { isTooSlowToParse } from './limits.ts'
+import { parseStoredMarkdown } from './render.ts'
 
 const handlers: Options['handlers'] = {
   text({ value, data }: Text, _parent, state, info) {
