@@ -11,7 +11,7 @@ export function ErasePersonForm({ personId, forget }: { personId: string; forget
     <SingleButtonForm action={forget} fields={{ personId }} className="grid max-w-[28rem] justify-items-start gap-4">
       <p className="text-muted">
         {t(
-          'Use this when someone asks you to delete their data. You can’t undo it. We delete their account and email address, remove their name, and cancel their RSVPs. Meeting notes lose the name beside their actions, but keep it where someone typed it. If they were blocked, that ends too.',
+          'Use this when someone asks you to delete their data. You can’t undo it. We delete their account and email address, remove their name, and cancel their RSVPs. Meeting notes lose the name beside their actions, but keep it where someone typed it.',
         )}
       </p>
       <Checkbox

@@ -3,6 +3,7 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { FormAction } from '#components/ui/form/form-state.ts'
 import { SingleButtonForm } from '#components/ui/form/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import type { Subscriber } from '#domains/people/subscriptions/view'
 import { t } from '#lib/translation/t'
 
 type Props = {
@@ -15,9 +16,10 @@ type Props = {
   self: boolean
   /** The number of upcoming events that the person has RSVP’d to. */
   ahead: number
+  subscriber: Subscriber | null
 }
 
-export function BlockPersonForm({ action, personId, email, removed, self, ahead }: Props): ReactNode {
+export function BlockPersonForm({ action, personId, email, removed, self, ahead, subscriber }: Props): ReactNode {
   if (self) return <p className="text-muted">{t('That’s you. You can’t block yourself, so ask another organizer.')}</p>
   return (
     <SingleButtonForm
@@ -28,6 +30,9 @@ export function BlockPersonForm({ action, personId, email, removed, self, ahead 
       {removed ? (
         <>
           <p>{t('They can sign in and join again as a member. Seats that went to others stay with them.')}</p>
+          {subscriber?.pausedByBlock ? (
+            <p>{t('Their subscription resumes, so they get your invitations again.')}</p>
+          ) : null}
           <SubmitButton variant="secondary">{t('Unblock this person')}</SubmitButton>
         </>
       ) : (
@@ -36,7 +41,7 @@ export function BlockPersonForm({ action, personId, email, removed, self, ahead 
           <ConfirmButton
             variant="secondary"
             question={t('Block {email}?', { email })}
-            text={blockingText(ahead)}
+            text={blockingText(ahead, subscriber?.endedAt === null)}
             yes={t('Block')}
           >
             {t('Block this person')}
@@ -47,7 +52,7 @@ export function BlockPersonForm({ action, personId, email, removed, self, ahead 
   )
 }
 
-function blockingText(seats: number): string {
+function blockingText(seats: number, isSubscribed: boolean): string {
   return [
     t('They’re signed out everywhere right away, and they can no longer sign in or join.'),
     seats > 0 &&
@@ -55,6 +60,7 @@ function blockingText(seats: number): string {
         '{count, plural, one {They lose their seat at one upcoming event.} other {They lose their seats at # upcoming events.}}',
         { count: seats },
       ),
+    isSubscribed && t('Their subscription pauses until you unblock them.'),
     t('What they wrote stays.'),
   ]
     .filter(Boolean)

@@ -3,14 +3,14 @@ CREATE FUNCTION keyed_email_hash(key uuid, address text) RETURNS bytea LANGUAGE 
   SELECT sha256(uuid_send(key) || convert_to(address, 'UTF8'))
 $$;
 
--- Keeps imports from bringing back the address of a deleted person, or a former address. The first row makes the key.
+-- Keeps imports from bringing back the address of a deleted person, or a former address, and keeps its block. The first row makes the key.
 CREATE FUNCTION retire_email() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   site_key uuid := coalesce((SELECT "key" FROM "RetiredEmail" LIMIT 1), gen_random_uuid());
 BEGIN
-  INSERT INTO "RetiredEmail" ("hash", "key", "retiredAt")
-    VALUES (keyed_email_hash(site_key, OLD."email"), site_key, clock_timestamp())
-    ON CONFLICT ("hash") DO UPDATE SET "retiredAt" = EXCLUDED."retiredAt";
+  INSERT INTO "RetiredEmail" ("hash", "key", "retiredAt", "blocked")
+    VALUES (keyed_email_hash(site_key, OLD."email"), site_key, clock_timestamp(), OLD."removedAt" IS NOT NULL)
+    ON CONFLICT ("hash") DO UPDATE SET "retiredAt" = EXCLUDED."retiredAt", "blocked" = EXCLUDED."blocked";
   RETURN NULL;
 END $$;
 CREATE TRIGGER retire_deleted_email AFTER DELETE ON "Person" FOR EACH ROW EXECUTE FUNCTION retire_email();

@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/_shared/run-form'
 import type { FormState } from '#components/ui/form/form-state.ts'
-import { blockAddress } from '#domains/organize/commands-block-person'
+import { blockAddress, unblockByAddress } from '#domains/organize/commands-block-person'
 import { addOrganizer } from '#domains/people/commands'
 import { blockedAddressBody, newOrganizerBody } from '#domains/people/manage/schema'
 import { withdrawSubscriptionRequest } from '#domains/people/subscriptions/commands'
@@ -33,5 +33,13 @@ export async function block(_before: FormState, form: FormData): Promise<FormSta
   return runForm(form, blockedAddressBody, {
     command: (actor, { email }) => blockAddress(actor, email),
     done: (_input, personId) => redirectWithConfirmation(paths.organizePerson(personId), 'removed'),
+  })
+}
+
+/** Unblocks someone whose data was erased. */
+export async function unblock(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, blockedAddressBody, {
+    command: (actor, { email }) => unblockByAddress(actor, email),
+    done: () => redirectWithConfirmation(paths.organizePeople(), 'back'),
   })
 }

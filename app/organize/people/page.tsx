@@ -8,6 +8,7 @@ import { ToolbarAddLink, toolbarIds } from '#components/organize/list-toolbar.ts
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { AddOrganizer } from '#components/people/add-organizer.tsx'
 import { BlockAddressForm } from '#components/people/block-address-form.tsx'
+import { ErasedBlocks } from '#components/people/erased-blocks.tsx'
 import { PeopleMenu } from '#components/people/people-menu.tsx'
 import { PeopleTable } from '#components/people/people-table.tsx'
 import { UnconfirmedSubscribers } from '#components/people/subscriptions/unconfirmed-subscribers.tsx'
@@ -22,7 +23,7 @@ import { isMembersOnly } from '#domains/site/view'
 import { type PeoplePanel, paths } from '#lib/paths'
 import { typedSearchText } from '#lib/text/schemas'
 import { t } from '#lib/translation/t'
-import { add, block, withdraw } from './actions.ts'
+import { add, block, unblock, withdraw } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: people'), robots: { index: false } })
 
@@ -35,9 +36,10 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   const people = await getPeople(actor, listQuery)
   if (!people.ok) return refusedPage(people.failure)
   const site = await currentSite()
-  const { counts, unconfirmed, page, pages } = people.value
+  const { counts, unconfirmed, erasedBlocked, page, pages } = people.value
   const askedToSubscribe = await getUnconfirmedImportedPeople(actor, q)
   const membersOnly = isMembersOnly(site)
+  const showsErased = erasedBlocked > 0 && mayLookForErased(people.value, listQuery)
   const panel = (name: PeoplePanel) => ({
     isOpen: asked.open === name,
     closeHref: href(page),
@@ -52,7 +54,7 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
         listQuery={listQuery}
         typed={typedSearchText.parse(asked.q)}
         similar={people.value.similar}
-        counts={counts}
+        counts={{ ...counts, removed: counts.removed + erasedBlocked }}
         hasUnconfirmed={askedToSubscribe.count + unconfirmed > 0}
       >
         <ToolbarAddLink href={paths.organizeAddPerson()} label={t('Add someone')} />
@@ -67,16 +69,24 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
           withdraw={membersOnly ? withdraw : null}
         />
       ) : null}
-      <PeopleTable
-        listQuery={listQuery}
-        people={people.value.people}
-        caption={peopleTableCaption(people.value, listQuery)}
-        self={actor.id}
-        zone={actor.timeZone ?? site.timeZone}
-      />
+      {showsErased && !q && counts.removed === 0 ? null : (
+        <PeopleTable
+          listQuery={listQuery}
+          people={people.value.people}
+          caption={peopleTableCaption(people.value, listQuery)}
+          self={actor.id}
+          zone={actor.timeZone ?? site.timeZone}
+        />
+      )}
       <Pager page={page} pages={pages} href={href} />
+      {showsErased ? <ErasedBlocks count={erasedBlocked} unblock={unblock} /> : null}
     </OrganizePage>
   )
+}
+
+/** An organizer looks for an erased person among the blocked, or searches for their address in vain. */
+function mayLookForErased({ found, similar }: Found, { search, show }: PeopleQuery): boolean {
+  return show === 'removed' || (search.includes('@') && (found === 0 || similar))
 }
 
 const captions: Record<PeopleFilter, (count: number) => string> = {

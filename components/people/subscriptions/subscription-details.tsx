@@ -11,7 +11,7 @@ type Props = { subscriber: Subscriber; zone: string; membersOnly: boolean; remov
 
 /** A subscription with its proof of consent, and the button that removes it. */
 export function SubscriptionDetails({ subscriber, zone, membersOnly, remove }: Props): ReactNode {
-  const { source, importedFrom, confirmedAt, confirmedFrom, endedAt, undeliverable } = subscriber
+  const { source, importedFrom, confirmedAt, confirmedFrom, endedAt, undeliverable, pausedByBlock } = subscriber
   const proof = [
     { label: t('Subscribed'), value: <Timestamp at={confirmedAt} zone={zone} /> },
     {
@@ -22,13 +22,11 @@ export function SubscriptionDetails({ subscriber, zone, membersOnly, remove }: P
       ? [{ label: t('IP address'), value: <span className="wrap-anywhere">{confirmedFrom}</span> }]
       : []),
   ]
-  const end = endedAt
-    ? [{ label: undeliverable ? t('Email bounced') : t('Unsubscribed'), value: <Timestamp at={endedAt} zone={zone} /> }]
-    : []
+  const end = endedAt ? [{ label: endLabelOf(subscriber), value: <Timestamp at={endedAt} zone={zone} /> }] : []
   // A guest who opts out without ever subscribing is stored as a subscription with equal start and end times.
   const neverSubscribed = endedAt?.getTime() === confirmedAt.getTime()
-  // A site for members only would just end the subscription. One that a bounce has paused could still resume.
-  const mayRemove = !membersOnly || !endedAt || undeliverable
+  // A site for members only would just end the subscription. One that a bounce or a block has paused could still resume.
+  const mayRemove = !membersOnly || !endedAt || undeliverable || pausedByBlock
 
   return (
     <>
@@ -36,6 +34,12 @@ export function SubscriptionDetails({ subscriber, zone, membersOnly, remove }: P
       {mayRemove ? <RemoveForm {...{ subscriber, membersOnly, remove }} /> : null}
     </>
   )
+}
+
+function endLabelOf({ undeliverable, pausedByBlock }: Subscriber): string {
+  if (pausedByBlock) return t('Paused by the block')
+
+  return undeliverable ? t('Email bounced') : t('Unsubscribed')
 }
 
 function RemoveForm({ subscriber: { id, email }, membersOnly, remove }: Omit<Props, 'zone'>): ReactNode {

@@ -8,8 +8,12 @@ const columns = [
   ...['confirmed at (UTC)', 'confirmed from', 'ended at (UTC)', 'name', 'imported from'],
 ]
 
-const stateOf = ({ endedAt, undeliverable }: Subscriber) =>
-  endedAt === null ? 'subscribed' : undeliverable ? 'undeliverable' : 'unsubscribed'
+function stateOf({ endedAt, undeliverable, pausedByBlock }: Subscriber): string {
+  if (endedAt === null) return 'subscribed'
+  if (pausedByBlock) return 'blocked'
+
+  return undeliverable ? 'undeliverable' : 'unsubscribed'
+}
 
 /** Subscribers as CSV: one row each, with the proof of their consent. */
 export function subscribersCsv(subscribers: readonly Subscriber[]): string {

@@ -10,7 +10,7 @@ export async function suppressRecipient(tx: Tx, mailId: string, reason: string):
   if (!email) return
   await tx.suppressedAddress.upsert({ where: { email }, create: { email, reason }, update: { reason } })
   const data = { endedAt: await readDatabaseTime(tx), undeliverable: true }
-  await tx.subscription.updateMany({ where: { email, endedAt: null }, data })
+  await tx.subscription.updateMany({ where: { email, OR: [{ endedAt: null }, { pausedByBlock: true }] }, data })
 }
 
 export type SuppressedRecipient = { email: string; reason: string; createdAt: Date }

@@ -8,12 +8,13 @@ import { findRsvp, removeModeratorEverywhere } from '#domains/events/store'
 import { checkRoleChange, noSuchPerson } from '#domains/people/person/rules'
 import {
   deleteSessions,
+  lockExistingPerson,
   lockOrCreateAccount,
   lockOrganizers,
   lockPerson,
   setPersonBlocked,
 } from '#domains/people/person/store'
-import { deleteSubscriptionsOf } from '#domains/people/subscriptions/store'
+import { liftErasedBlock } from '#domains/people/person/store-blocks'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
@@ -33,8 +34,9 @@ export function blockAddress(actor: Actor, email: string): Promise<Result<string
 }
 
 /**
- * Blocks a person: they lose their sessions, open streams, upcoming RSVPs, subscription and roles (moderator too). What
- * they wrote stays. Idempotent. An organizer can't block themselves or the last organizer.
+ * Blocks a person: they lose their sessions, open streams, upcoming RSVPs and roles (moderator too), and a trigger
+ * pauses their subscription. What they wrote stays. Idempotent. An organizer can't block themselves or the last
+ * organizer.
  */
 async function block(actor: Actor, lockAccount: (tx: Tx) => Promise<Person | null>): Promise<Result<string>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can block people.'))
@@ -55,7 +57,7 @@ async function block(actor: Actor, lockAccount: (tx: Tx) => Promise<Person | nul
 
     await setPersonBlocked(tx, personId, await readDatabaseTime(tx))
     await deleteSessions(tx, personId)
-    await deleteSubscriptionsOf(tx, [person.email])
+    await tx.subscriptionRequest.deleteMany({ where: { email: person.email } })
     await cancelUpcomingRsvpsOfPerson(tx, personId, person.email)
     await releaseRoles(tx, person, { notOverAt: await readDatabaseTime(tx) })
     await removeRegularFromAllSeries(tx, personId)
@@ -78,17 +80,40 @@ async function lockOrCreateAccountOfSubscriber(tx: Tx, subscriptionId: string): 
   return subscription && lockOrCreateAccount(tx, subscription.email)
 }
 
-/** Unblocks a person, as a member without moderator roles. Their canceled RSVPs stay canceled. Idempotent. */
+/**
+ * Unblocks a person, as a member without moderator roles. A paused subscription resumes, but their canceled RSVPs stay
+ * canceled. Idempotent.
+ */
 export async function unblockPerson(actor: Actor, personId: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can block people.'))
   return transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     if (!person) return noSuchPerson()
-    if (!person.removedAt) return ok(null)
-    await setPersonBlocked(tx, personId, null)
-    await recordAuditEntry(tx, actor, { act: 'person-reinstated', subject: 'person', subjectId: personId })
+    return person.removedAt ? unblockAccount(tx, actor, personId) : ok(null)
+  })
+}
+
+/** The same by an address, which is all that finds someone whose data was erased. Refuses one that isn't blocked. */
+export async function unblockByAddress(actor: Actor, email: string): Promise<Result<null>> {
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can block people.'))
+
+  return transaction(async (tx) => {
+    const person = await lockExistingPerson(tx, email)
+    if (person?.removedAt) return unblockAccount(tx, actor, person.id)
+
+    if (!(await liftErasedBlock(tx, email))) {
+      const message = t('That email address isn’t blocked. Check it for a typo.')
+      return fail('invalid', 'not-blocked', message, { fields: { email: [message] } })
+    }
+    await recordAuditEntry(tx, actor, { act: 'person-reinstated', subject: 'person' })
     return ok(null)
   })
+}
+
+async function unblockAccount(tx: Tx, actor: Actor, personId: string): Promise<Result<null>> {
+  await setPersonBlocked(tx, personId, null)
+  await recordAuditEntry(tx, actor, { act: 'person-reinstated', subject: 'person', subjectId: personId })
+  return ok(null)
 }
 
 /** Cancels a person's RSVPs to events that are not over. Locks the events in id order, to avoid deadlocks. */

@@ -15,6 +15,7 @@ import {
   wrongCodeError,
 } from '#domains/people/person/rules'
 import * as store from '#domains/people/person/store'
+import { isBlocked } from '#domains/people/person/store-blocks'
 import { recordConfirmedRequests } from '#domains/site/unconfirmed-requests'
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -296,6 +297,8 @@ async function finishSignIn(
   return begun
 }
 
+const signInBlockedError = () => fail('forbidden', 'removed', t('This email address can no longer sign in.'))
+
 /** Starts a session for a proven email address. */
 async function beginSession(
   tx: Tx,
@@ -304,9 +307,12 @@ async function beginSession(
   userAgent: string,
   now: Date,
 ): Promise<Result<SignedIn>> {
+  // Asked first, so that a blocked address gets no account and no question for a name.
+  if (await isBlocked(tx, email)) return signInBlockedError()
+
   const person = await ensureAccount(tx, email, typedName)
   if (!person) return nameRequiredError()
-  if (person.removedAt) return fail('forbidden', 'removed', t('This email address can no longer sign in.'))
+  if (person.removedAt) return signInBlockedError()
 
   await store.markSignedIn(tx, person.id)
   const sessionId = await store.createSession(tx, person.id, userAgent, now)
@@ -320,7 +326,7 @@ async function ensureAccount(
   typedName: string | undefined,
 ): Promise<Pick<Person, 'id' | 'removedAt'> | null> {
   const known = await store.lockExistingPerson(tx, email)
-  if (known?.name || known?.removedAt) return known
+  if (known?.name) return known
 
   const name = typedName || (await store.findImportedName(tx, email))
   if (!name) return null

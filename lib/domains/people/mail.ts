@@ -9,6 +9,7 @@ import {
 } from '#domains/people/account/rules-email-change'
 import { isSignInRequestOpen, signInTokenScope } from '#domains/people/person/rules'
 import { findPerson, findPersonByEmail, findSignInRequest } from '#domains/people/person/store'
+import { isBlocked } from '#domains/people/person/store-blocks'
 import { getSite, getSiteTexts } from '#domains/site/queries'
 import { isMembersOnly } from '#domains/site/view'
 import { signInCodeFor } from '#lib/auth/sign-in-code'
@@ -38,6 +39,14 @@ async function creditsReminder(): Promise<MailBlock[]> {
   if (!credits.markdown) return []
 
   return [{ text: t('“Who runs this” stays as it is. Check it in Site settings.') }]
+}
+
+async function comingBackText(email: string, membersOnly: boolean): Promise<string> {
+  if (await isBlocked(db(), email)) return t('Your email address stays blocked. For that, we keep a code made from it.')
+
+  return membersOnly
+    ? t('To come back, ask an organizer. If you unsubscribed from our emails, that still holds.')
+    : t('You’re welcome back anytime. You’d be starting fresh. If you unsubscribed from our emails, that still holds.')
 }
 
 function stoppedTokensNote(names: readonly string[]): MailBlock[] {
@@ -237,7 +246,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
           t('You got this email because you were an organizer.'),
         )
   },
-  farewell: async () => {
+  farewell: async (_payload, to) => {
     const site = await getSite()
     return renderMail(
       t('Your data is deleted: {community}', { community: isolateBidi(site.name) }),
@@ -250,13 +259,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
           ),
         },
         { text: t('Reports you sent stay with the organizers, without your email address.') },
-        {
-          small: isMembersOnly(site)
-            ? t('To come back, ask an organizer. If you unsubscribed from our emails, that still holds.')
-            : t(
-                'You’re welcome back anytime. You’d be starting fresh. If you unsubscribed from our emails, that still holds.',
-              ),
-        },
+        { small: await comingBackText(to, isMembersOnly(site)) },
       ],
       t('You got this email because you or an organizer deleted your data.'),
     )

@@ -171,12 +171,12 @@ export const afterDeletion = perLanguage((): readonly { what: string; tables?: r
   },
   {
     what: t(
-      'A code made from your email address, for as long as listed above. We use it only to keep you out of imports. If you join again, organizers can add you from their lists.',
+      'A code made from your email address, for as long as listed above. We use it to keep you out of imports. If you join again, organizers can add you from their lists. If you were blocked, the code also keeps your address blocked, until an organizer lifts that.',
     ),
   },
   {
     what: t(
-      'If you unsubscribed: when, and a code made from your email address. We use it only to keep you unsubscribed, and delete it if you sign up again.',
+      'If you unsubscribed, or were blocked as a subscriber: when, and a code made from your email address. We use it only to keep you unsubscribed, and delete it if you sign up again.',
     ),
     tables: ['OptOut'],
   },

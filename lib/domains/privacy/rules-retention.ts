@@ -219,7 +219,7 @@ export const retentionRules: readonly RetentionRule[] = [
   },
   {
     what: tLater(
-      'Your subscription to emails about future events, counted from when it ended: your email address, when and where you subscribed, which events we invited you to, and the IP address you confirmed from. If an organizer imported you, also your name and where their list is from',
+      'Your subscription to emails about future events, counted from when it ended or a block paused it: your email address, when and where you subscribed, which events we invited you to, and the IP address you confirmed from. If an organizer imported you, also your name and where their list is from',
     ),
     why: tLater(
       'so we can show that you asked for our emails, as European law expects. We never email you because of it.',
@@ -239,9 +239,11 @@ export const retentionRules: readonly RetentionRule[] = [
   },
   {
     what: tLater(
-      'If your account is deleted or you change your email address: when, and a code (a keyed hash) made from the old address, but not the address itself',
+      'If your account is deleted or you change your email address: when, and a code (a keyed hash) made from the old address, but not the address itself. If you were blocked, also that',
     ),
-    why: tLater('so importing an old list or export doesn’t bring you back. You can still sign up again yourself.'),
+    why: tLater(
+      'so importing an old list or export doesn’t bring you back, and a block still holds. Unless you’re blocked, you can sign up again yourself.',
+    ),
     seconds: 3 * year,
     table: 'RetiredEmail',
     since: '"retiredAt"',

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { openSeasonDatabase } from '#tests/season/open-database'
+import { blocksPlans } from '#tests/season/plan-blocks'
 import { changedMindsPlans } from '#tests/season/plan-changed-minds'
 import { correctionPlans } from '#tests/season/plan-corrections'
 import { emptySeatPlans } from '#tests/season/plan-empty-seat'
@@ -127,6 +128,15 @@ it('neither reminds nor thanks a guest who turned that off, in a fixed season', 
 
   for (const kind of ['event-reminder', 'event-thanks'])
     expect(world.people.slice(0, 2).map(({ inbox }) => inbox.some((mail) => mail.kind === kind))).toEqual([false, true])
+}, 300_000)
+
+it('resumes a subscription after a block, unless its owner has unsubscribed, in a fixed season', async () => {
+  await openSeasonDatabase()
+  const { world, error } = await playFixedSeason(blocksPlans)
+  expect(error, `${world.history.join('\n')}\n`).toBeNull()
+
+  const messages = world.people.map(({ inbox }) => inbox.filter(({ kind }) => kind === 'guest-message').length)
+  expect(messages.slice(0, 3)).toEqual([1, 0, 2])
 }, 300_000)
 
 it('shares notes, stops, shares them with subscribers and publishes them, in a fixed season', async () => {

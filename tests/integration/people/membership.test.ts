@@ -79,7 +79,7 @@ describe('who may join', () => {
     const id = valued(await blockPerson(olga, subscription.id))
 
     expect(await db().person.findUnique({ where: { id } })).toMatchObject({ email, name: 'Max' })
-    expect([await admits(email), await db().subscription.count({ where: { email } })]).toEqual([false, 0])
+    expect([await admits(email), await db().subscription.count({ where: { endedAt: null } })]).toEqual([false, 0])
     expect((await signInByLink({ token, name: 'Max' }, 'a browser')).ok).toBe(false)
   })
 

@@ -157,8 +157,9 @@ it('ends when the account is deleted or removed', async () => {
 
   const { id } = await aPerson('Bo')
   const token = await aSubscriber('bo@example.org')
-  valued(await blockPerson(await aMember('Olga', 'organizer'), id))
-  expect(await getUnsubscribePageData(token)).toEqual({ state: 'gone' })
+  const olga = await aMember('Olga', 'organizer')
+  valued(await blockPerson(olga, id))
+  expect(valued(await getSubscribers(olga, everyone)).counts).toEqual({ subscribed: 0, ended: 1 })
   valued(await unsubscribe(token))
   expect(codeOf(await applySubscriptionLinkAction(await aLink('bo@example.org'), 'confirm'))).toBe('removed')
 })

@@ -58,7 +58,7 @@ const steps = {
 
 it.each<[(keyof typeof steps)[]]>([
   [['removal']],
-  [['unblocking']],
+  [['unblocking', 'removal']],
   [['expiry']],
   [['a new account']],
   [['a new address', 'removal']],

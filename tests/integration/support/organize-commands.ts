@@ -60,7 +60,7 @@ import { closeBoardForNotes } from '#domains/notes/editing/commands-close-board'
 import { emailNewLink, emailNotes, sendNotesEmailsNow } from '#domains/notes/editing/commands-emails'
 import { removeUnpublishableFromNotes } from '#domains/notes/editing/commands-remove-unpublishable'
 import { editableTopicsOf, saveTopic } from '#domains/notes/editing/topic-edits'
-import { blockAddress, blockPerson, unblockPerson } from '#domains/organize/commands-block-person'
+import { blockAddress, blockPerson, unblockByAddress, unblockPerson } from '#domains/organize/commands-block-person'
 import { addOrganizer, setRole } from '#domains/people/commands'
 import { saveReportNoteAndStatus } from '#domains/people/conduct-reports'
 import { correctPersonName } from '#domains/people/manage/commands-correct-name'
@@ -474,6 +474,11 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   unblockPerson: async () => {
     const { id } = await aPerson('Mo', { removedAt: new Date() })
     return { run: (actor) => unblockPerson(actor, id), act: 'person-reinstated', subjectId: id, again: 'ok' }
+  },
+  unblockByAddress: async () => {
+    const { id, email } = await aPerson('Mo', { removedAt: new Date() })
+    const run = (actor: Actor) => unblockByAddress(actor, email)
+    return { run, act: 'person-reinstated', subjectId: id, again: 'not-blocked' }
   },
   deletePersonAsOrganizer: async () => {
     const { id: personId, email } = await aPerson('Mo')

@@ -411,6 +411,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     send: ({ unknown }) => ({ email: `blocked-${unknown}@example.org` }),
   },
+  'organize/people/actions.ts unblock': {
+    cells: organizersOnly.replace('done', 'not-blocked'),
+    send: ({ unknown }) => ({ email: `${unknown}@example.org` }),
+  },
   'organize/people/new/actions.ts add': {
     cells: organizersOnly,
     send: ({ unknown }) => ({ email: `added-${unknown}@example.org`, consent: 'agreed', source: 'A chat' }),

@@ -75,6 +75,7 @@ export default async function PersonPage({
         removed={removed}
         self={actor.id === id}
         ahead={ahead}
+        subscriber={subscriber}
       />
     </Section>
   )
@@ -162,18 +163,20 @@ export default async function PersonPage({
           deletesNext={then === 'delete'}
         />
       ) : null}
-      {actor.id === id ? null : <EraseSection id={id} />}
+      {actor.id === id ? null : <EraseSection id={id} isBlocked={removed} />}
     </OrganizePage>
   )
 }
 
-function EraseSection({ id }: { id: string }): ReactNode {
+function EraseSection({ id, isBlocked }: { id: string; isBlocked: boolean }): ReactNode {
   return (
     <Section title={t('Erase their data')}>
       <p className="mb-4 max-w-[34rem]">
-        {t(
-          'If they ask you to delete their data, you can do it for them. If they come back, they start as a new member.',
-        )}
+        {isBlocked
+          ? t('If they ask you to delete their data, you can do it for them. Their email address stays blocked.')
+          : t(
+              'If they ask you to delete their data, you can do it for them. If they come back, they start as a new member.',
+            )}
       </p>
       <ButtonLink href={paths.organizeErase(id)} variant="secondary">
         {t('Erase their data')}

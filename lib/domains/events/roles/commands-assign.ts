@@ -6,6 +6,7 @@ import { seatChosenParty } from '#domains/events/seats-and-waitlist/commands'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import { enqueueMail } from '#domains/mail/outbox'
 import { lockExistingPerson, lockOrCreateAccount, lockPerson } from '#domains/people/person/store'
+import { isBlocked } from '#domains/people/person/store-blocks'
 import { findActiveSubscriptionId } from '#domains/people/subscriptions/store'
 import type { Actor } from '#lib/auth/actor'
 import { isOwnEmail } from '#lib/auth/actor'
@@ -40,8 +41,8 @@ export async function assignRole(
   return runTransactionOrRollBack(async (tx) => {
     const isSubscriber = (await findActiveSubscriptionId(tx, email)) !== null
     const person = isSubscriber ? await lockOrCreateAccount(tx, email) : await lockExistingPerson(tx, email)
+    if (await isBlocked(tx, email)) return wrongField('email', t('That person is blocked. Unblock them first.'))
     if (!person) return wrongField('email', t('No one here has that email address. Add them under Guests first.'))
-    if (person.removedAt) return wrongField('email', t('That person is blocked. Unblock them first.'))
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     if (claimed && !(await store.holdsRole(tx, { eventId, personId: person.id, role })))

@@ -8,6 +8,7 @@ import { enqueueMail } from '#domains/mail/outbox'
 import type { MailTemplates } from '#domains/mail/payload-and-template-types'
 import { type MailBlock, renderMail } from '#domains/mail/render-html-and-text'
 import { lockExistingPerson, lockPerson } from '#domains/people/person/store'
+import { isBlocked } from '#domains/people/person/store-blocks'
 import { getSite } from '#domains/site/queries'
 import { type Actor, isOrganizer, isOwnEmail } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -63,7 +64,7 @@ export async function assignModerator(
   if (!mayEditEvents(actor)) return eventEditRefusal()
   return transaction(async (tx) => {
     const person = await lockExistingPerson(tx, email)
-    if (person?.removedAt) return wrongField('email', t('That person is blocked. Unblock them first.'))
+    if (await isBlocked(tx, email)) return wrongField('email', t('That person is blocked. Unblock them first.'))
     if (!(await lockSeats(tx, eventId))) return noSuchEvent()
     if (claimed && !(person && (await holdsRole(tx, { eventId, personId: person.id, role: 'moderator' }))))
       return volunteerNotPendingError()

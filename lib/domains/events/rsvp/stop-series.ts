@@ -6,6 +6,7 @@ import { invalidLinkError, noSuchSeries } from '#domains/events/rules'
 import { mayJoin } from '#domains/people/person/membership'
 import { personBlockedError } from '#domains/people/person/rules'
 import { lockExistingPerson, lockPerson } from '#domains/people/person/store'
+import { isBlocked } from '#domains/people/person/store-blocks'
 import { getUnsubscribePageData, type UnsubscribeLink } from '#domains/people/subscriptions/queries'
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx, transaction } from '#lib/db/client'
@@ -39,7 +40,7 @@ export async function getOwnStoppableSeries(actor: Actor): Promise<StoppableSeri
 
 /** An unsubscribe link never expires, so on a site for members only it names series only while its owner is a member. */
 export async function getStoppableSeriesOfLink(link: UnsubscribeLink): Promise<StoppableSeries[]> {
-  if (link.state === 'gone' || !(await mayJoin(db(), link.email))) return []
+  if (link.state === 'gone' || !(await mayJoin(db(), link.email)) || (await isBlocked(db(), link.email))) return []
 
   const series = await listStoppableSeries(link.email)
   return link.state === 'subscribed' ? series : series.filter(({ isStopped }) => isStopped)

@@ -144,12 +144,13 @@ export const recordSchemas = {
     confirmedFrom: shortText.nullable(),
     endedAt: instant.nullable(),
     undeliverable: flag,
+    pausedByBlock: flag.default(false),
     formerIds: z.array(id),
     /** The events whose announcement they got. Earlier exports have only this, and no `invitations`. */
     invitedTo: z.array(id),
   }),
   'opt-outs': z.object({ emailHash: z.hash('sha256'), endedAt: instant, formerIds: z.array(id) }),
-  'retired-emails': z.object({ hash: z.hash('sha256'), key: id, retiredAt: instant }),
+  'retired-emails': z.object({ hash: z.hash('sha256'), key: id, retiredAt: instant, blocked: flag.default(false) }),
   bounces: z.object({ email, reason: text, createdAt: instant }),
   venues: z.object({
     place: shortText,

@@ -4,6 +4,8 @@ import { findDeletedOrChangedAddresses, readSkipReasons } from '#domains/import/
 import type { Problem, SourceFile } from '#domains/import/planned-item-types'
 import { findImportedKeys, recordImportedKeys } from '#domains/import/store'
 import type { OnProgress } from '#domains/import/view'
+import { applyBlocksToSubscriptions } from '#domains/people/person/store-blocks'
+import { endPausedSubscriptions } from '#domains/people/subscriptions/store'
 import { lockAndCountFreeStartHerePlaces } from '#domains/resources/library/start-here'
 import { countWords } from '#domains/resources/library/view-library-page'
 import { formerKeyRank, mergedKeyRank } from '#domains/resources/mentions/rules'
@@ -202,6 +204,12 @@ async function writePeople(tx: Tx, lists: Lists): Promise<void> {
     RetiredEmail: lists['retired-emails'].map((one) => ({ ...one, hash: `\\x${one.hash}` })),
     SuppressedAddress: lists.bounces,
   })
+
+  await applyBlocksToSubscriptions(tx)
+  const haveLeft = lists.subscribers.flatMap(({ email, endedAt, pausedByBlock }) =>
+    endedAt && !pausedByBlock ? email : [],
+  )
+  await endPausedSubscriptions(tx, haveLeft)
 }
 
 async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => void): Promise<void> {

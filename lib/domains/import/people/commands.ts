@@ -5,6 +5,7 @@ import { lockSeats, readSeats } from '#domains/events/seats-and-waitlist/store'
 import type { ImportOptions } from '#domains/import/schema'
 import type { OnProgress } from '#domains/import/view'
 import { enqueueListMails, mailBatchSize } from '#domains/mail/outbox'
+import { endPausedSubscriptions } from '#domains/people/subscriptions/store'
 import type { Tx } from '#lib/db/client'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -38,6 +39,10 @@ export async function importPeople(
     await writePeopleBatch(tx, batch, options, mode)
     onProgress({ done: at + batch.length, total: added.length })
   }
+
+  // The report names other subscribers who said no. No one would think of a blocked one's no when unblocking them.
+  const saidNo = listed.filter(({ status }) => status === 'no').map(({ email }) => email)
+  if (!dryRun && target === 'subscribers') await endPausedSubscriptions(tx, saidNo)
 
   const aboutSeats = free === undefined ? null : changedSeatsWarning(checked, free, dryRun)
   return ok({ entries, warnings: [aboutSeats, saidNoSinceWarning(checked)].filter((warning) => warning !== null) })

@@ -35,7 +35,7 @@ export async function readSkipReasons(
   // Use subqueries by unique key, not joins: after a large import, stale statistics could make a join quadratic.
   const rows = await tx.$queryRaw<{ email: string; standing: SkipReason | null }[]>`
     SELECT a."email", coalesce(
-      (SELECT 'blocked' FROM "Person" WHERE "email" = a."email" AND "removedAt" IS NOT NULL),
+      CASE WHEN is_blocked(a."email") THEN 'blocked' END,
       (SELECT 'bounced' FROM "SuppressedAddress" WHERE "email" = a."email"),
       (SELECT 'bounced' FROM "Subscription" WHERE "email" = a."email" AND "undeliverable"),
       CASE WHEN has_unsubscribed(a."email") THEN 'unsubscribed' END,

@@ -12,6 +12,7 @@ import { readEventWithNotes } from '#domains/notes/store'
 import { mayJoin } from '#domains/people/person/membership'
 import { personBlockedError } from '#domains/people/person/rules'
 import { lockExistingPerson } from '#domains/people/person/store'
+import { isBlocked } from '#domains/people/person/store-blocks'
 import { subscribeConfirmedEmail } from '#domains/people/subscriptions/commands'
 import { badSubscriptionLink, confirmationDays, subscriptionRequestExpiry } from '#domains/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#domains/people/subscriptions/store'
@@ -77,7 +78,8 @@ export async function confirmNotesRequest(token: string): Promise<Result<null>> 
     const now = await readDatabaseTime(tx)
     const request = await findNotesRequestByToken(tx, token, now)
     if (!request) return badSubscriptionLink()
-    if ((await lockExistingPerson(tx, request.email))?.removedAt) return personBlockedError()
+    await lockExistingPerson(tx, request.email)
+    if (await isBlocked(tx, request.email)) return personBlockedError()
 
     await unblockConfirmedAddresses(tx, [request])
     await applyNotesRequest(tx, request, now)

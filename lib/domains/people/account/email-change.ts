@@ -2,6 +2,7 @@ import { enqueueMail } from '#domains/mail/outbox'
 import { mailKindsWith } from '#domains/mail/rules-kind-traits'
 import { unblockConfirmedAddresses } from '#domains/mail/unblock-address'
 import { deleteOtherSessions, deleteSessions, lockPerson } from '#domains/people/person/store'
+import { isBlocked } from '#domains/people/person/store-blocks'
 import { moveSubscription } from '#domains/people/subscriptions/store'
 import { moveContactEmail } from '#domains/site/store'
 import type { Actor } from '#lib/auth/actor'
@@ -243,7 +244,7 @@ async function markEmailChangeSideConfirmed(tx: Tx, id: string, side: AddressSid
 }
 
 export async function isEmailTaken(tx: Tx, email: string): Promise<boolean> {
-  return (await tx.person.count({ where: { email } })) > 0
+  return (await tx.person.count({ where: { email } })) > 0 || isBlocked(tx, email)
 }
 
 /** Replaces a person's address wherever it is stored. That includes RSVP requests, whose links are signed with it. */

@@ -1,3 +1,4 @@
+import { countErasedBlocked } from '#domains/people/person/store-blocks'
 import { countUnconfirmedSubscribers } from '#domains/people/subscriptions/store'
 import { hasSimilarNameSql, personMatchesSql } from '#domains/search/store'
 import { db, type Tx } from '#lib/db/client'
@@ -40,7 +41,7 @@ const peopleSql = (tables: Prisma.Sql) => Prisma.sql`(
          p."nameHidden" IS TRUE AS "nameHidden", p."removedAt", coalesce(p."tags", '{}') AS "tags",
          s."id" IS NOT NULL AND s."endedAt" IS NULL AS "subscribed", s."confirmedAt", s."endedAt", s."importedFrom",
          CASE WHEN s."endedAt" IS DISTINCT FROM s."confirmedAt" THEN s."source" END AS "source",
-         s."undeliverable" IS TRUE AS "undeliverable"
+         s."undeliverable" IS TRUE AS "undeliverable", s."pausedByBlock"
     FROM ${tables}) p`
 
 /** Everyone with an account or a subscription, once each. */
@@ -52,7 +53,7 @@ const filterConditions: Record<PeopleFilter, Prisma.Sql> = {
     AND (p."role" <> 'subscriber' OR p."subscribed" OR EXISTS (SELECT FROM "Site" WHERE "access" = 'members'))`,
   organizers: Prisma.sql`p."removedAt" IS NULL AND p."role" = 'organizer'`,
   subscribers: Prisma.sql`p."removedAt" IS NULL AND p."subscribed"`,
-  unsubscribed: Prisma.sql`p."endedAt" IS NOT NULL`,
+  unsubscribed: Prisma.sql`p."endedAt" IS NOT NULL AND NOT p."pausedByBlock"`,
   removed: Prisma.sql`p."removedAt" IS NOT NULL`,
 }
 
@@ -72,13 +73,14 @@ export async function searchPeople(query: PeopleQuery, visitCounts: Prisma.Sql):
   const { search, show } = query
   const among = search && show === 'everybody' ? Prisma.sql`true` : filterConditions[show]
   const read = (matches: Prisma.Sql) => readPeoplePage(Prisma.sql`${among} AND ${matches}`, query, visitCounts)
-  const [exact, counts, unconfirmed] = await Promise.all([
+  const [exact, counts, unconfirmed, erasedBlocked] = await Promise.all([
     read(personMatchesSql(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)),
     countPeopleByFilter(),
     countUnconfirmedSubscribers(),
+    countErasedBlocked(),
   ])
   const listed = search && exact.found === 0 ? await read(hasSimilarNameSql(Prisma.sql`p`, search)) : exact
-  return { ...listed, similar: listed.found > exact.found, counts, unconfirmed }
+  return { ...listed, similar: listed.found > exact.found, counts, unconfirmed, erasedBlocked }
 }
 
 /** What the list is sorted by before the name, lowest first. */

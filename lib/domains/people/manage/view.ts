@@ -49,6 +49,8 @@ export type PeoplePage = PagePosition & {
   counts: Record<PeopleFilter, number>
   /** The number of email addresses that were entered in a subscribe form and never confirmed. */
   unconfirmed: number
+  /** How many blocked people are in no list, because their data was erased. */
+  erasedBlocked: number
 }
 
 export type SuggestedPerson = Pick<ManagedPerson, 'name' | 'email'>

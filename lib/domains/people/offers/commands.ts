@@ -3,7 +3,8 @@ import { unblockConfirmedAddresses } from '#domains/mail/unblock-address'
 import { listOrganizerEmails } from '#domains/people/manage/store'
 import { checkMayJoin } from '#domains/people/person/membership'
 import { personBlockedError } from '#domains/people/person/rules'
-import { findPersonByEmail, lockPerson } from '#domains/people/person/store'
+import { lockPerson } from '#domains/people/person/store'
+import { isBlocked } from '#domains/people/person/store-blocks'
 import { recordConfirmedRequests } from '#domains/site/unconfirmed-requests'
 import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
@@ -58,7 +59,7 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
     if (!offer || checkToken(token, offerTokenScope(offer), now) !== 'good') return badOfferLink()
     const kind = offer.kind as OfferKind
     if (offer.confirmedAt) return ok({ kind })
-    if ((await findPersonByEmail(tx, offer.email))?.removedAt) return personBlockedError()
+    if (await isBlocked(tx, offer.email)) return personBlockedError()
     const admitted = await checkMayJoin(tx, offer.email)
     if (!admitted.ok) return admitted
     await unblockConfirmedAddresses(tx, [offer])

@@ -18,7 +18,7 @@ async function readAdmission(tx: Tx, email: string): Promise<'admitted' | 'only-
   if (!(await isSiteClosed(tx))) return 'admitted'
 
   const [{ isBlocked, isAtListedDomain, ...reasons }] = await tx.$queryRaw<[Record<string, boolean>]>`
-    SELECT EXISTS (SELECT FROM "Person" WHERE "email" = ${email} AND "removedAt" IS NOT NULL) AS "isBlocked",
+    SELECT is_blocked(${email}) AS "isBlocked",
            EXISTS (SELECT FROM "Person" WHERE "email" = ${email}) AS "hasAccount",
            EXISTS (SELECT FROM "Subscription" WHERE "email" = ${email}) AS "hasEverSubscribed",
            EXISTS (SELECT FROM "SubscriptionRequest" WHERE "email" = ${email} AND "importedFrom" IS NOT NULL)

@@ -7,7 +7,10 @@ import { notify } from '#lib/realtime/notify-and-listen'
 
 type LockedPerson = { person: Person; isNew: boolean }
 
-/** Finds or creates the person with this email address, and locks their row until commit. */
+/**
+ * Finds or creates the person with this email address, and locks their row until commit. The new account of a blocked
+ * address is blocked, so roll back when you refuse it.
+ */
 export async function lockOrCreatePersonByEmail(tx: Tx, email: string, name: string): Promise<LockedPerson> {
   return (await lockOrCreatePeopleByEmail(tx, [{ email, name }]))[0] as LockedPerson
 }

@@ -28,6 +28,7 @@ export const listSubscribers = operation({
           confirmedFrom: z.string().nullable(),
           endedAt: time.nullable(),
           undeliverable: z.boolean(),
+          pausedByBlock: z.boolean(),
         }),
       ),
       page: count,

@@ -3,6 +3,7 @@ import { unblockConfirmedAddresses } from '#domains/mail/unblock-address'
 import { checkMayJoin } from '#domains/people/person/membership'
 import { personBlockedError } from '#domains/people/person/rules'
 import { lockExistingPerson, lockPerson } from '#domains/people/person/store'
+import { isBlocked } from '#domains/people/person/store-blocks'
 import { recordConfirmedRequests } from '#domains/site/unconfirmed-requests'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -74,7 +75,8 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
     const request = await store.findSubscriptionRequest(tx, token.id)
     if (!request || checkToken(token, subscribeRequestTokenScope(request), await readDatabaseTime(tx)) !== 'good')
       return badSubscriptionLink()
-    if ((await lockExistingPerson(tx, request.email))?.removedAt) return personBlockedError()
+    await lockExistingPerson(tx, request.email)
+    if (await isBlocked(tx, request.email)) return personBlockedError()
     const admitted = await checkMayJoin(tx, request.email)
     if (!admitted.ok) return admitted
     // Read the request again under the lock, because this address's data may have been deleted in the meantime.

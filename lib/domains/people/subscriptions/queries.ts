@@ -50,9 +50,9 @@ export async function getUnsubscribePageData(text: string): Promise<UnsubscribeL
       ? { state: 'ended', email, undo: optOut !== null && canUndoUnsubscribe(optOut, now) }
       : { state: 'subscribed', email }
   }
-  // A subscription paused by a bounce can resume, so show it as subscribed and let the person end it.
-  const { email, endedAt, undeliverable } = found
-  return endedAt === null || undeliverable
+  // A subscription paused by a bounce or a block can resume, so show it as subscribed and let the person end it.
+  const { email, endedAt, undeliverable, pausedByBlock } = found
+  return endedAt === null || undeliverable || pausedByBlock
     ? { state: 'subscribed', email }
     : { state: 'ended', email, undo: canUndoUnsubscribe(found, now) }
 }

@@ -93,13 +93,18 @@ export async function restoreSubscription(tx: Tx, id: string): Promise<void> {
   await tx.subscription.update({ where: { id }, data: { endedAt: null, wasRegularOf: [] } })
 }
 
-/** Ends an email address's subscription, even one that a bounce has paused, so that it can't resume. False if it had ended. */
+/** Ends an address's subscription, even one that a bounce or a block has paused, so that it can't resume. False if it had ended. */
 export async function endSubscriptionOf(tx: Tx, email: string, now: Date): Promise<boolean> {
   const { count } = await tx.subscription.updateMany({
-    where: { email, OR: [{ endedAt: null }, { undeliverable: true }] },
+    where: { email, OR: [{ endedAt: null }, { undeliverable: true }, { pausedByBlock: true }] },
     data: { endedAt: now, undeliverable: false },
   })
   return count > 0
+}
+
+/** Ends the subscriptions that a block has paused, so that unblocking doesn't resume them. */
+export async function endPausedSubscriptions(tx: Tx, emails: readonly string[]): Promise<void> {
+  await tx.$executeRaw`UPDATE "Subscription" SET "endedAt" = clock_timestamp() WHERE "pausedByBlock" AND "email" = ANY(${emails}::text[])`
 }
 
 /** Records that an email address wants no emails about future events, whether or not it has subscribed. Idempotent. */
@@ -111,7 +116,7 @@ export async function optOutOfEmails(tx: Tx, email: string, now: Date): Promise<
 
 export async function findUnsubscribedAt(tx: Tx, email: string): Promise<Date | null> {
   const [row] = await tx.$queryRaw<{ endedAt: Date | null }[]>`
-    SELECT coalesce((SELECT "endedAt" FROM "Subscription" WHERE "email" = ${email} AND NOT "undeliverable"),
+    SELECT coalesce((SELECT "endedAt" FROM "Subscription" WHERE "email" = ${email} AND NOT "undeliverable" AND NOT "pausedByBlock"),
       (SELECT "endedAt" FROM "OptOut" WHERE "emailHash" = email_hash(${email}))) AS "endedAt"`
   return row?.endedAt ?? null
 }
@@ -171,7 +176,7 @@ const pageSize = 50
 /** SQL subquery for all subscriptions. The account's name takes precedence over the name from an imported list. */
 const subscribers = Prisma.sql`(
   SELECT s."id", s."email", s."source", s."importedFrom", coalesce(nullif(p."name", ''), s."name") AS "name", s."askedAt",
-         s."confirmedAt", s."confirmedFrom", s."endedAt", s."undeliverable"
+         s."confirmedAt", s."confirmedFrom", s."endedAt", s."undeliverable", s."pausedByBlock"
     FROM "Subscription" s LEFT JOIN "Person" p ON p."email" = s."email") s`
 
 const filterConditions: Record<SubscriberFilter, Prisma.Sql> = {

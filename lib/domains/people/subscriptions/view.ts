@@ -28,6 +28,8 @@ export type Subscriber = {
   endedAt: Date | null
   /** True after a bounce: their mail server reported that the mailbox doesn't exist. */
   undeliverable: boolean
+  /** True if only a block has ended it. Unblocking resumes it. */
+  pausedByBlock: boolean
 }
 
 /** Imported people who were asked to confirm and have not. `emails` has only the first 500. */
