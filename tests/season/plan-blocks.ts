@@ -54,8 +54,9 @@ const eraseBlocked = step(
   },
 )
 
-const writeToSubscribers = step('Subscribers get a message about EVENT', {}, async ({ world, event }) => {
-  const text = { id: newId(), eventId: event.id, subject: 'See you soon', markdown: 'Bring a mug.', intent: 'send' }
+const writeToSubscribers = step('Subscribers get a message about the next event', {}, async ({ world }) => {
+  const eventId = world.events.find(({ status }) => status === 'published')?.id
+  const text = { id: newId(), eventId, subject: 'See you soon', markdown: 'Bring a mug.', intent: 'send' }
   return ok(valued(await saveOrSendMessage(world.organizer, messageBody.parse({ ...text, subscribers: true }))))
 })
 

@@ -64,7 +64,15 @@ async function importList(means: 'yes' | 'no', options: ImportOptions = {}): Pro
     await importFile(
       olga,
       { name: 'list.csv', bytes },
-      { consent: 'agreed', source: 'Our form', meanings: [{ column: 2, means }, { column: 2, value: means, means }], ...options },
+      {
+        consent: 'agreed',
+        source: 'Our form',
+        meanings: [
+          { column: 2, means },
+          { column: 2, value: means, means },
+        ],
+        ...options,
+      },
     ),
   )
 }
