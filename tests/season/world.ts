@@ -46,7 +46,7 @@ export type StoredEvent = Event & {
   roles: { personId: string; role: string }[]
   walkIns: number
   board: StoredBoard | null
-  notes: { status: string; revision: number; feedId: string | null; isEmptyDraft: boolean } | null
+  notes: { status: string; revision: number; feedId: string | null; isEmptyDraft: boolean; hasReaders: boolean } | null
 }
 
 /** `texts` are its topics, notes and takeaways. */
@@ -127,7 +127,8 @@ export async function readEvents(): Promise<StoredEvent[]> {
              ARRAY(SELECT json_build_object('personId', "personId", 'role', "role") FROM "EventRole"
                WHERE "eventId" = e."id" ORDER BY "personId", "role") AS roles,
              (SELECT count(*) FROM "WalkIn" WHERE "eventId" = e."id") AS "walkIns",
-             (SELECT to_json(n) FROM (SELECT "status", "revision", "feedId", "fromBoard" AND "markdown" = '' AS "isEmptyDraft"
+             (SELECT to_json(n) FROM (SELECT "status", "revision", "feedId", "fromBoard" AND "markdown" = '' AS "isEmptyDraft",
+                    "status" = 'published' OR "sharedAt" IS NOT NULL AS "hasReaders"
                FROM "Notes" WHERE "eventId" = e."id") n) AS notes,
              (SELECT to_json(b) FROM (
                SELECT "version", "admission", "stage", "phase", "closedAt", "deputyId", "paperVoters",

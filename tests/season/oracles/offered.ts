@@ -22,9 +22,11 @@ type Viewer = { world: World; user: User; event: StoredEvent; page: BoardPage }
 const offers: Record<string, (viewer: Viewer) => Order | false> = {
   'add a takeaway': (viewer) => {
     const { event, page } = viewer
-    return (
-      cameAndClosed(viewer, day) && !isHidden(event, page.me?.takeaway?.text) && { type: 'set-takeaway', text: 'Tea' }
-    )
+    const own = page.me?.takeaway?.text
+    // Once the notes have readers, its author may only be able to take it back.
+    if (own && event.notes?.hasReaders) return !isHidden(event, own) && { type: 'remove-takeaway' }
+
+    return cameAndClosed(viewer, day) && !isHidden(event, own) && { type: 'set-takeaway', text: 'Tea' }
   },
   'answer for a topic': (viewer) => {
     const topic = viewer.page.topics.find(({ status, hidden }) => status === 'discussed' && !hidden)
