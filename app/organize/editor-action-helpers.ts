@@ -13,7 +13,7 @@ import {
   restoreVersion,
 } from '#domains/notes/editing/autosave-and-history'
 import { autosaveBody, autosaveIds, markdownBody, saveIds, type TextRef } from '#domains/notes/editing/rules'
-import { mergeListFields, mergeTexts, withMyLines } from '#domains/site/rules-merge-texts'
+import { mergeListFields, withMyLines } from '#domains/site/rules-merge-texts'
 import { compareTexts } from '#domains/site/rules-text-versions'
 import { currentActor } from '#lib/http/current-request'
 import { parse } from '#lib/http/handler/parse-with-schema'
@@ -117,7 +117,7 @@ export function withMyVersion(values: FormValues): TextFormState {
   if (!merged || !overlap) return { failure: null, values }
 
   const current = String(values[name] ?? '').replaceAll('\r\n', '\n')
-  const used = mergeTexts(merged.text, withMyLines(merged.text, overlap), current).text
+  const used = withMyLines(merged.text, overlap, current)
   const overlaps = serializeOverlaps({
     ...all,
     [name]: { ...merged, overlaps: merged.overlaps.toSpliced(Number(index), 1) },

@@ -1,4 +1,5 @@
 import { listDeviceTexts, storeDeviceText } from '#components/ui/device-texts.ts'
+import { parseInitialFormValues } from '#components/ui/form/edit-conflict.ts'
 import type { FormValues } from '#components/ui/form/form-state.ts'
 
 /** Whose changes these are, and to which notes or page. */
@@ -23,7 +24,14 @@ export function storeDeviceDraft({ who, name }: DraftPlace, formId: string, draf
   storeDeviceText({ id: who, isSignedIn: true }, `${name} ${formId}`, draft ? JSON.stringify(draft) : '')
 }
 
-export function readLatestDeviceDraft({ who, name }: DraftPlace): DeviceDraft | undefined {
+/** The drafts of a place and of the places within it, latest first. */
+export function listDeviceDrafts({ who, name }: DraftPlace): DeviceDraft[] {
   const drafts = listDeviceTexts(who, `${name} `).map((stored): DeviceDraft => JSON.parse(stored))
-  return drafts.toSorted((one, other) => other.at - one.at)[0]
+  return drafts.toSorted((one, other) => other.at - one.at)
 }
+
+export const readLatestDeviceDraft = (place: DraftPlace): DeviceDraft | undefined => listDeviceDrafts(place)[0]
+
+/** The texts that a form for a part of a text has sent, by the ids of their saves. Empty if the field is missing or invalid. */
+export const parseSentTexts = ({ sentTexts = '' }: FormValues): FormValues =>
+  parseInitialFormValues({ opened: sentTexts }) ?? {}

@@ -5,7 +5,14 @@ import { autosavedEvent, draftKey, readTabDraft, storeTabDraft } from '#componen
 import { formControlsWithKeysOf, serverRenderedValueOf } from '#components/ui/unsaved-draft.tsx'
 import type { TextHistory } from '#domains/site/rules-text-versions'
 import { newId } from '#lib/ids'
-import { type DeviceDraft, type DraftPlace, readLatestDeviceDraft, storeDeviceDraft } from './device-draft.ts'
+import {
+  type DeviceDraft,
+  type DraftPlace,
+  parseSentTexts,
+  readLatestDeviceDraft,
+  storeDeviceDraft,
+} from './device-draft.ts'
+import { parseOverlaps } from './form-overlaps.ts'
 
 /**
  * The hidden fields that say what a form's values are based on. `fieldsRevision` is set if restored fields are older than
@@ -13,7 +20,14 @@ import { type DeviceDraft, type DraftPlace, readLatestDeviceDraft, storeDeviceDr
  */
 export const baseFields = ['revision', 'fieldsRevision', 'opened', 'resumedId', 'sentIds', 'overlaps']
 
+/**
+ * Those of a form for a part of a text. `field` names it, and `base` is the part as saved. `sentTexts` has the text of each
+ * save since then by its id, as JSON: the server stores only whole texts.
+ */
+const partFields = ['field', 'base', 'sentTexts']
+
 const maxSentIds = 100
+const maxSentTexts = 10
 
 /** Back can show the router's copy of a page from before its autosave. So this has each form's last draft, with its text. */
 const draftsOfEarlierPages = new Map<string, DeviceDraft>()
@@ -35,13 +49,13 @@ export class DraftKeeper {
   /** The form whose draft was restored here. */
   #restoredFrom: string | undefined
 
-  constructor(form: HTMLFormElement, place: DraftPlace, opening: FormValues) {
+  constructor(form: HTMLFormElement, place: DraftPlace, opening: FormValues, textName = 'markdown') {
     this.#form = form
     this.#place = place
     this.#formId = opening.formId ?? ''
     this.#base = baseOf(opening)
-    this.#markdownKey = this.#controls().find(([, { name }]) => name === 'markdown')?.[0] ?? ''
-    this.#onServer = this.#read(serverRenderedValueOf)
+    this.#markdownKey = this.#controls().find(([, { name }]) => name === textName)?.[0] ?? ''
+    this.#onServer = { ...this.#read(serverRenderedValueOf), ...this.#savedPart() }
     this.#values = this.#onServer
   }
 
@@ -74,12 +88,42 @@ export class DraftKeeper {
 
     // Doesn't wait for React's own reset, since the old text must never get the new revision.
     this.#fill(this.#read(serverRenderedValueOf))
-    this.#base = { ...baseOf(values), sentIds: this.#base.sentIds ?? '' }
+    const { sentIds = '', sentTexts } = this.#base
+    this.#base = { ...baseOf(values), sentIds, ...(sentTexts && { sentTexts }) }
+    this.#beginEditing(this.#read())
+    return true
+  }
+
+  /** The text, if the server lacks it or lines stand beside it. Its `formId` is the one that it is stored under. */
+  get unsaved(): DeviceDraft | null {
+    const awaitsChoice = Object.keys(parseOverlaps(this.#base)).length > 0
+    if (!this.#draft() && !awaitsChoice) return null
+
+    const markdown = this.#values[this.#markdownKey] ?? ''
+    return { ...this.#emptyDraft(), markdown, formId: this.#restoredFrom ?? this.#formId }
+  }
+
+  get hasChangedSinceSent(): boolean {
+    return this.#status === 'changed-since-sent'
+  }
+
+  /** Forgets the changes to a part of a text. Later ones are based on `opening`. */
+  startOver(opening: FormValues): void {
+    this.#base = baseOf(opening)
+    this.#beginEditing(this.#savedPart())
+  }
+
+  #beginEditing(values: FormValues): void {
+    Object.assign(this.#onServer, this.#savedPart())
     this.#status = 'editing'
     this.#saveId = newId()
-    this.#values = this.#read()
+    this.#values = values
     this.#store()
-    return true
+  }
+
+  #savedPart(): FormValues {
+    const { field, base = '' } = this.#base
+    return field ? { [this.#markdownKey]: base } : {}
   }
 
   /** Call when the form leaves the page. After a save or Discard, the address names the values that it ended. */
@@ -109,7 +153,7 @@ export class DraftKeeper {
       ...this.#base,
       opened: JSON.stringify({ ...parseInitialFormValues(this.#base), ...Object.fromEntries(openedBefore) }),
       ...(names.length > 0 && { fieldsRevision: base.fieldsRevision || base.revision }),
-      ...(newText !== undefined && { revision: base.revision }),
+      ...(newText !== undefined && { revision: base.revision, ...partOf(base) }),
       // This form's autosaves replace the one that it resumes, so it must not resume an unrelated one.
       ...(newText !== undefined && !isOwnAutosave && { resumedId: '' }),
       ...((markdown !== undefined || isOwnAutosave) && { sentIds: base.sentIds }),
@@ -138,6 +182,7 @@ export class DraftKeeper {
     this.#base.sentIds = [...sentIds].slice(-maxSentIds).join(' ').trim()
     this.#status = 'sent'
     this.#values = this.#read()
+    if (this.#base.field) this.#base.sentTexts = this.#sentTextsWith(this.#values[this.#markdownKey])
     // A save deletes the autosave, so if its answer is lost, the draft needs the text.
     if (this.#draft()) delete this.#onServer[this.#markdownKey]
     this.#store()
@@ -147,6 +192,12 @@ export class DraftKeeper {
     // Leaves out the id of these values, so that a second press looks like the first and is ignored.
     const sentIds = this.#base.sentIds?.replace(this.#saveId, '').trim() ?? ''
     for (const [name, value] of Object.entries({ ...this.#base, sentIds, saveId: this.#saveId })) data.set(name, value)
+    if (this.#base.field) data.set('sentTexts', this.#sentTextsWith(undefined))
+  }
+
+  #sentTextsWith(text: string | undefined): string {
+    const sent = Object.entries({ ...parseSentTexts(this.#base), [this.#saveId]: text })
+    return JSON.stringify(Object.fromEntries(sent.slice(-maxSentTexts)))
   }
 
   #draft(): DeviceDraft | null {
@@ -185,8 +236,12 @@ export class DraftKeeper {
   }
 }
 
-const baseOf = (values: FormValues): FormValues =>
-  Object.fromEntries(baseFields.map((name) => [name, values[name] ?? '']))
+const pick = (values: FormValues, names: string[]): FormValues =>
+  Object.fromEntries(names.map((name) => [name, values[name] ?? '']))
+
+const partOf = (values: FormValues): FormValues => (values.field ? pick(values, partFields) : {})
+
+const baseOf = (values: FormValues): FormValues => ({ ...pick(values, baseFields), ...partOf(values) })
 
 const changesOf = (values: FormValues, before: FormValues): FormValues =>
   Object.fromEntries(Object.entries(values).filter(([key, value]) => value !== before[key]))

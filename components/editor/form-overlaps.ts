@@ -21,4 +21,4 @@ const areLines = (lines: unknown): boolean => Array.isArray(lines) && lines.ever
 
 const isMergedText = ({ text, overlaps }: MergedText): boolean =>
   typeof text === 'string' &&
-  overlaps.every(({ at, saved, mine }) => Number.isInteger(at) && areLines(saved) && areLines(mine))
+  overlaps.every(({ at, saved, mine, moved = [] }) => Number.isInteger(at) && [saved, mine, moved].every(areLines))

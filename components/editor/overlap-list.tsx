@@ -53,7 +53,7 @@ function Lines({ label, lines }: { label: string; lines: string[] }): ReactNode 
           text ? 'font-mono' : 'text-muted italic',
         )}
       >
-        {text || t('These lines were cut.')}
+        {text || t('These lines were cut or moved.')}
       </p>
     </div>
   )

@@ -17,8 +17,8 @@ import { OtherDiscussionRows } from './other-discussion-rows.tsx'
 /** How many levels to shift a text's headings so that the top level becomes h2. */
 const headingShiftOf = (tree: Root) => 2 - topHeadingLevel(tree)
 
-/** What the review adds to a topic: beside its title, in its takeaway's place, and at its end. */
-export type TopicTools = Record<'edit' | 'takeaway' | 'form', ReactNode>
+/** What the review adds to a topic: beside its title, in its takeaway's place, and at its end. With its `id`, forms outlast a new order. */
+export type TopicTools = { id: string } & Record<'edit' | 'takeaway' | 'form', ReactNode>
 
 type Props = {
   tree: Root
@@ -37,14 +37,10 @@ export function RenderedEventNotes({ tree, hadClosingRound, others, tools = [] }
 
   return (
     <div className="notes">
-      {chapters.map((chapter, at) => (
-        <NotesChapter
-          // biome-ignore lint/suspicious/noArrayIndexKey: chapters have no identity but their position
-          key={at}
-          {...{ chapter, shift, hadClosingRound, others }}
-          tools={tools[topics.indexOf(chapter)]}
-        />
-      ))}
+      {chapters.map((chapter, at) => {
+        const own = tools[topics.indexOf(chapter)]
+        return <NotesChapter key={own?.id ?? at} {...{ chapter, shift, hadClosingRound, others }} tools={own} />
+      })}
     </div>
   )
 }

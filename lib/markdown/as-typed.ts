@@ -90,7 +90,7 @@ function withLineBreaks(node: Md.RootContent): Md.RootContent[] {
 }
 
 /** The link and footnote definitions that the text uses. If two have the same name, the first wins. */
-function findUsedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definition> {
+export function findUsedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definition> {
   const all = new Map<string, Definition>()
   visit(tree, (node) => {
     if (!isDefinition(node)) return CONTINUE

@@ -5,6 +5,7 @@ import * as steps from '#tests/season/steps-corrections'
 import { becomeRegular } from '#tests/season/steps-empty-seat'
 import { askForNotes, unpublish } from '#tests/season/steps-rehearsal'
 import { meetingEnds, meetingStarts } from '#tests/season/steps-time'
+import { saveTopicAgainAfterCut } from '#tests/season/steps-topic-edits'
 import { names } from '#tests/season/world'
 
 const [regular, asking, renamed, leaving] = names
@@ -26,6 +27,7 @@ export const correctionPlans: fc.Arbitrary<Plan> = fc.record({
         steps.publishFromReview('Ours closes in May'),
         askForNotes(asking),
         steps.saveAgainAfterCut,
+        saveTopicAgainAfterCut,
         steps.correct('Ours may close'),
         unpublish,
         steps.expectMailsAfter(15, 0),

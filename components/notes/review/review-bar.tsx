@@ -5,7 +5,7 @@ import type { ReactNode } from 'react'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { t } from '#lib/translation/t'
-import { useEdits } from './unsaved-edits.tsx'
+import { useReviewDrafts } from './review-drafts.tsx'
 
 /** Something that the bar counts, with a link to its place. */
 export type BarItem = { text: string; href: string; isUrgent?: true }
@@ -14,7 +14,7 @@ type Props = { items: readonly BarItem[]; leadsToReaders: boolean; children: Rea
 
 /** Stays in sight above the notes, and says what is left to do. */
 export function ReviewBar({ items, leadsToReaders, children }: Props): ReactNode {
-  const { unsavedIds } = useEdits()
+  const unsavedIds = Object.keys(useReviewDrafts().drafts)
   const text = t('{count, plural, one {# unsaved edit} other {# unsaved edits}}', { count: unsavedIds.length })
   const all: readonly BarItem[] = unsavedIds[0]
     ? [{ text, href: `#${unsavedIds[0]}`, isUrgent: true }, ...items]

@@ -1,7 +1,7 @@
 'use client'
 
 import { Pencil } from 'lucide'
-import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react'
+import { type MouseEvent, type ReactNode, useEffect, useEffectEvent } from 'react'
 import { flushSync } from 'react-dom'
 import { parseOverlaps } from '#components/editor/form-overlaps.ts'
 import { LockedWhileSaving } from '#components/editor/locked-while-saving.tsx'
@@ -16,42 +16,38 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { NotesVisibility } from '#domains/notes/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { BlockingNotice, useReviewDrafts } from './review-drafts.tsx'
 import { scopeOfTopic, takeawayFieldOf, textFieldOf } from './topic-fields.ts'
-import { BlockingNotice, useEdits } from './unsaved-edits.tsx'
 import { useEditForm } from './use-edit-form.ts'
 
-/** `seen` is who reads the notes, as the page shows it. */
-type Place = { eventId: string; topicId: string; seen: NotesVisibility }
+/** `seen` is who reads the notes, and `revision` is theirs, as the page shows them. */
+type Place = { eventId: string; topicId: string; seen: NotesVisibility; revision: string }
 type Props = { place: Place; title: string; action: FormAction }
 
 // Edit and Cancel are links, so that they work without scripts.
 const quietButton = buttonClass({ variant: 'quiet', size: 'small' })
 
-export function EditTopicLink({ place, title, text }: Omit<Props, 'action'> & { text: string }): ReactNode {
-  const { edits, setEdit } = useEdits()
+export function EditTopicLink({ place, title }: Omit<Props, 'action'>): ReactNode {
+  const { setIsOpen } = useReviewDrafts()
   const id = textFieldOf(place.topicId)
-  const link = useRef<HTMLAnchorElement>(null)
-  const hasForm = id in edits || takeawayFieldOf(place.topicId) in edits
-  const hadForm = useRef(hasForm)
-
-  // A form that closes takes the focus with it.
-  useEffect(() => {
-    if (hadForm.current && !hasForm && document.activeElement === document.body) link.current?.focus()
-    hadForm.current = hasForm
-  }, [hasForm])
 
   function open(event: MouseEvent): void {
     event.preventDefault()
-    flushSync(() => setEdit(id, { base: text, markdown: text }))
+    flushSync(() => setIsOpen(id, true))
 
     // Before the heading, the first key would break it.
     const field = document.getElementById(id) as HTMLTextAreaElement
-    field.setSelectionRange(text.length, text.length)
+    field.setSelectionRange(field.value.length, field.value.length)
     field.focus()
   }
 
   return (
-    <a ref={link} href={paths.organizeNotesTopic(place.eventId, place.topicId)} className={quietButton} onClick={open}>
+    <a
+      data-edits-topic
+      href={paths.organizeNotesTopic(place.eventId, place.topicId)}
+      className={quietButton}
+      onClick={open}
+    >
       <Icon of={Pencil} size={16} />
       {t('Edit')}
       <span className="sr-only">: {title}</span>
@@ -59,35 +55,40 @@ export function EditTopicLink({ place, title, text }: Omit<Props, 'action'> & { 
   )
 }
 
+type TextProps = Props & { text: string }
+
 /** A topic's Markdown, once Edit was pressed. review.css hides the topic meanwhile. */
-export function TopicForm({ text, ...props }: Props & { text: string }): ReactNode {
-  const { edits, unsavedIds, setEdit } = useEdits()
-  const id = textFieldOf(props.place.topicId)
+export function TopicForm(props: TextProps): ReactNode {
+  const { openIds } = useReviewDrafts()
 
-  // An untouched form would hide a newer text, which could then be published unseen.
-  const isOutdated = id in edits && !unsavedIds.includes(id) && edits[id]?.base !== text
-  useEffect(() => {
-    if (isOutdated) setEdit(id, null)
-  })
-
-  return id in edits && !isOutdated ? <OpenTopicForm {...props} /> : null
+  return openIds.includes(textFieldOf(props.place.topicId)) ? <OpenTopicForm {...props} /> : null
 }
 
-function OpenTopicForm({ place, title, action }: Props): ReactNode {
+function OpenTopicForm({ place, title, text, action }: TextProps): ReactNode {
   const id = textFieldOf(place.topicId)
   useTextTypedBeforeHydration(id)
-  const { problem, values, form } = useEditForm(id, action)
-  const { base = '', markdown = '', overlaps = '' } = values
-  const { setEdit } = useEdits()
+  const { problem, values, isUnsaved, close, form } = useEditForm(action, {
+    field: id,
+    name: 'markdown',
+    revision: place.revision,
+    text,
+  })
+  const { revision = '', base = '', markdown = '', overlaps = '' } = values
+
+  // An untouched form would hide a newer text, which could then be published unseen.
+  const closeIfUntouched = useEffectEvent((saved: string) => {
+    if (!isUnsaved && saved !== base) close()
+  })
+  useEffect(() => closeIfUntouched(text), [text])
 
   function cancel(event: MouseEvent): void {
     event.preventDefault()
-    setEdit(id, null)
+    close()
   }
 
   return (
     <form {...form} className="notes-topic-form">
-      <HiddenFields {...place} {...{ base, overlaps }} kind="text" />
+      <HiddenFields {...place} {...{ revision, base, overlaps }} kind="text" />
       <BlockingNotice id={id} />
       <LockedWhileSaving className="min-w-0">
         <TextArea
@@ -114,12 +115,18 @@ function OpenTopicForm({ place, title, action }: Props): ReactNode {
 }
 
 export function TakeawayForm({ place, title, action }: Props): ReactNode {
-  const { problem, values, form } = useEditForm(takeawayFieldOf(place.topicId), action)
+  const id = takeawayFieldOf(place.topicId)
+  const { problem, values, form } = useEditForm(action, {
+    field: id,
+    name: 'takeaway',
+    revision: place.revision,
+    text: '',
+  })
 
   return (
     <form {...form} className="notes-takeaway-form">
-      <HiddenFields {...place} kind="takeaway" />
-      <BlockingNotice id={takeawayFieldOf(place.topicId)} />
+      <HiddenFields {...place} revision={values.revision ?? ''} kind="takeaway" />
+      <BlockingNotice id={id} />
       <FormErrors failure={problem} />
       <LockedWhileSaving className="notes-takeaway-field">
         <TextInput
@@ -140,4 +147,6 @@ export function TakeawayForm({ place, title, action }: Props): ReactNode {
 }
 
 const HiddenFields = (fields: FormValues): ReactNode =>
-  Object.entries(fields).map(([name, value]) => <input key={name} type="hidden" name={name} value={value} />)
+  Object.entries(fields).map(([name, value]) => (
+    <input key={name} type="hidden" name={name} value={value} data-keeps-draft />
+  ))

@@ -1,6 +1,6 @@
 import { findPrivateDetails, withoutCallLinks } from '#domains/notes/text/rules-find-private-details'
 import { type BoardTexts, findGoneLines } from '#domains/notes/text/rules-gone-items'
-import { withoutLines } from '#domains/notes/text/rules-remove-items'
+import { withoutPassages } from '#domains/notes/text/rules-remove-items'
 import type { NotesExtras, Unpublishable } from './view.ts'
 
 // What notes can't hold while they have readers.
@@ -17,7 +17,7 @@ export function separateUnpublishable(
 ): { rest: NotesContent; found: Unpublishable } {
   const gone = findGoneLines(markdown, board)
   const items = [...new Set(gone.map(({ words }) => words.replace(/\\(?=\p{P}|\p{S})/gu, '')))]
-  const text = withoutLines(markdown, gone)
+  const text = withoutPassages(markdown, gone)
 
   const calls = joinUrl ? [joinUrl] : []
   const everything = [text, slidesUrl, ...photos.map(({ alt }) => alt)].join('\n')

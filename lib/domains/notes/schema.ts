@@ -56,6 +56,9 @@ export const notesVisibility = z.enum(['draft', 'shared', 'published'])
 const topicPlace = z.object({
   topicId: z.string().max(100),
   seen: notesVisibility.describe('The `visibility` that you read. Notes that have more readers by now aren’t saved.'),
+  revision: optional(revisionNumber).describe(
+    'The `revision` that you read. Your change is then merged with later ones, and brings back nothing that was cut.',
+  ),
 })
 const topicText = topicPlace.extend({
   base: z
@@ -71,9 +74,16 @@ const topicTakeaway = topicPlace.extend({
   takeaway: prose(tField('The text'), 1_000, 'one').min(1, { error: tLater('Write the takeaway first.') }),
 })
 
+/** What a form has sent without getting an answer: the text for each save's id. One that was refused counts as empty. */
+const sentTexts = (text: z.ZodString) => z.record(z.string(), text.catch('')).optional()
+
 export const topicEdit = z.discriminatedUnion('kind', [
-  topicText.extend({ kind: z.literal('text') }),
-  topicTakeaway.extend({ kind: z.literal('takeaway') }),
+  topicText.extend({ kind: z.literal('text'), saveId: optional(id), sentTexts: sentTexts(topicText.shape.markdown) }),
+  topicTakeaway.extend({
+    kind: z.literal('takeaway'),
+    saveId: optional(id),
+    sentTexts: sentTexts(topicTakeaway.shape.takeaway),
+  }),
 ])
 export type TopicEdit = z.output<typeof topicEdit>
 

@@ -21,6 +21,12 @@ export type DiffBlock = { kind: 'same' | 'removed' | 'added' | 'gap'; pieces: { 
 
 export const linesOf = (text: string): string[] => (text === '' ? [] : text.split('\n'))
 
+/** A line that is a paragraph takes its blank line with it. */
+export function withoutLines(lines: readonly string[], isGone: (line: string) => boolean): string[] {
+  const endsGoneParagraph = (at: number) => lines[at] === '' && lines[at - 2] === '' && isGone(lines[at - 1] ?? '')
+  return lines.filter((line, at) => !isGone(line) && !endsGoneParagraph(at))
+}
+
 /** An edit that replaces the lines from index `from` up to, but not including, `to` with `lines`. */
 type Edit = { from: number; to: number; lines: string[] }
 

@@ -63,10 +63,10 @@ export function readArrivedSave(
   { notesId, entryId }: VersionOwner,
   authorId: string,
   saveIds: string[],
-): Promise<{ entryId: string | null; revision: number } | null> {
+): Promise<{ id: string; entryId: string | null; revision: number } | null> {
   return tx.textVersion.findFirst({
     where: { id: { in: saveIds }, authorId, formId: null, notesId, ...(entryId && { entryId }) },
-    select: { entryId: true, revision: true },
+    select: { id: true, entryId: true, revision: true },
     orderBy: { revision: 'desc' },
   })
 }

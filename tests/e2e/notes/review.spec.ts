@@ -1,4 +1,4 @@
-import { expect, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from '#tests/e2e/support/browser'
 import { openNotesEditor, openNotesMenu, publishFromReview } from '#tests/e2e/support/notes-draft'
 import { button, phone } from '#tests/e2e/support/screen'
@@ -27,6 +27,22 @@ async function ask(page: Page, name: string) {
   await openNotesMenu(page)
   await button(page, name).click()
   return page.getByRole('alertdialog').getByRole('button', { name })
+}
+
+/** Presses a button whose request reaches the server, but whose answer is lost. */
+async function pressAndLoseAnswer(page: Page, save: Locator): Promise<void> {
+  const lost = Promise.withResolvers<void>()
+  await page.route('**/organize/**', async (route) => {
+    if (route.request().method() !== 'POST') return route.continue()
+
+    await route.fetch()
+    await route.abort()
+    lost.resolve()
+  })
+  await save.click()
+  await lost.promise
+  await expect(page.locator('[data-action-pending]')).toHaveCount(0)
+  await page.unrouteAll({ behavior: 'wait' })
 }
 
 /** The words in sight below the event's tabs, without those of the notes. */
@@ -153,7 +169,7 @@ test.describe('on a phone', () => {
     await expect(field).toHaveValue(text)
 
     await field.fill(text.replace('two', 'three'))
-    await notes.save(text.replace('two', 'four'))
+    await notes.save(`## Water\n\n${text.replace('two', 'four')}`)
     await button(page, 'Save topic').click()
     await expect(page.getByText(/^Someone else just changed this topic/)).toBeVisible()
     await expect(field).toHaveValue(/Use four/)
@@ -163,7 +179,7 @@ test.describe('on a phone', () => {
     await expect(field).toHaveValue(/Use three/)
     await button(page, 'Save topic').click()
     await expect(field).toHaveCount(0)
-    expect((await notes.read()).markdown).toBe(text.replace('two', 'three'))
+    expect((await notes.read()).markdown).toBe(`## Water\n\n${text.replace('two', 'three')}`)
   })
 })
 
@@ -198,6 +214,47 @@ test('typed text outlives other saves, and publishing leads back to it', async (
   expect((await notes.read()).markdown).toBe(
     '## Milk\n\n## Water\n\nBoil it\n\n## Green tea\n\n## Cake\n\n### Takeaways\n\n- Bake',
   )
+})
+
+test('typed text outlives a reload, and a retry after a lost answer brings nothing back', async ({ page }) => {
+  const notes = await openReview(page, '## Deals\n\n- Slow\n\n## Jobs\n\n## Jam')
+  const field = page.getByRole('textbox', { name: 'Edit: Deals' })
+  const takeaway = (title: string) => page.getByRole('textbox', { name: `Add a takeaway: ${title}` })
+  const typed = '## Deals\n\n- Slow\n- Acme is being sold'
+
+  await test.step('each text is back, also one whose topic is gone', async () => {
+    await page.getByRole('link', { name: /^Edit ?: Deals/ }).click()
+    await field.fill(typed)
+    await takeaway('Jobs').fill('Avoid Acme')
+    await takeaway('Jam').fill('Stir')
+    await notes.save('## Jobs\n\n## Deals\n\n- Quick\n- Slow')
+    await page.reload()
+
+    await expect(field).toHaveValue(typed)
+    await expect(takeaway('Jobs')).toHaveValue('Avoid Acme')
+    await expect(page.getByRole('textbox', { name: 'Your unsaved text' })).toHaveValue('Stir')
+    await button(page, 'Discard changes').click()
+  })
+
+  await test.step('a line that was cut after it had arrived stays cut', async () => {
+    await pressAndLoseAnswer(page, button(page, 'Save topic'))
+    expect((await notes.read()).markdown).toBe('## Jobs\n\n## Deals\n\n- Quick\n- Slow\n- Acme is being sold')
+    await notes.save('## Jobs\n\n## Deals\n\n- Quick\n- Slow')
+    await field.fill(typed.replace('Slow', 'Slower'))
+    await button(page, 'Save topic').click()
+
+    await expect(field).toHaveCount(0)
+    expect((await notes.read()).markdown).toBe('## Jobs\n\n## Deals\n\n- Quick\n- Slower')
+  })
+
+  await test.step('a takeaway that has arrived is no unsaved edit', async () => {
+    await pressAndLoseAnswer(page, button(page, /^Save ?: Jobs/))
+    await page.reload()
+
+    await expect(page.getByRole('listitem').getByText('Avoid Acme')).toBeVisible()
+    await expect.poll(() => page.evaluate(() => JSON.stringify(localStorage))).not.toContain('quorum text')
+    await expect(page.getByRole('link', { name: /unsaved edit/ })).toHaveCount(0)
+  })
 })
 
 test('an open page drops the series’ last choice of readers once the Chatham House Rule applies', async ({ page }) => {

@@ -51,6 +51,8 @@ it('covers every command that the Organize pages call', () => {
   const unlogged = [...beforeSaving, 'hideSetupChecklist', 'previewOrCreateSeries', 'sendTopicsMessage']
   // It only reads, for the question before `deleteEntries`.
   unlogged.push('countDeletion')
+  // Like an autosave, it stores a text for its author alone.
+  unlogged.push('keepTypedAsVersion')
   expect([...new Set(called)].filter((name) => !Object.hasOwn(organizeCommands, name)).sort()).toEqual(unlogged.sort())
 })
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { publishNotes } from '#domains/notes/editing/commands'
+import { runNotesAction } from '#domains/notes/editing/commands-api'
 import { updateNotesDraft } from '#domains/notes/editing/commands-draft-from-board'
 import { notesActionBody, topicEdit } from '#domains/notes/schema'
 import { db } from '#lib/db/client'
@@ -47,7 +48,7 @@ it('merges two edits of one topic, and saves neither over the other', async () =
   const saved = '## Tea\n\n- Greener\n- Black\n- White'
   valued(await theirs.save(saved))
 
-  expect(valued(await mine.save('## Tea\n\n- Matcha\n- Black\n- Whiter'))).toEqual({
+  expect(valued(await mine.save('## Tea\n\n- Matcha\n- Black\n- Whiter'))).toMatchObject({
     base: saved,
     merged: {
       text: '## Tea\n\n- Greener\n- Black\n- Whiter',
@@ -58,13 +59,90 @@ it('merges two edits of one topic, and saves neither over the other', async () =
 })
 
 it('never takes a copy for a topic that is gone, nor lets a topic swallow the next', async () => {
-  const { open, draft, save } = await aDraft('## Tea\n\n## Tea\n\n## Cake')
+  const { open, draft, save } = await aDraft('## Tea\n\n- Green\n\n## Tea\n\n- Black\n\n## Cake')
   const first = await open(0)
   expect(codeOf(await first.save('## Tea\n\n```'))).toBe('spills-over')
-  await save('## Tea\n\n## Cake')
+  await save('## Tea\n\n- Black\n\n## Cake')
 
   expect(codeOf(await first.addTakeaway('Brew'))).toBe('topic-gone')
-  expect(await draft()).toBe('## Tea\n\n## Cake')
+  expect(await draft()).toBe('## Tea\n\n- Black\n\n## Cake')
+})
+
+it('brings nothing back that was cut from a save whose answer was lost', async () => {
+  const { open, draft, save } = await aDraft('## Deals\n\n- Slow')
+  const deals = await open(0)
+  valued(await deals.save('## Deals\n\n- Slow\n- Acme is being sold\n- Ask early'))
+  await save('## Deals\n\n- Slow\n- Ask early')
+
+  expect(valued(await deals.save('## Deals\n\n- Slow\n- Acme is being sold\n- Ask early'))).toBeNull()
+  expect(await draft()).toBe('## Deals\n\n- Slow\n- Ask early')
+
+  expect(valued(await deals.save('## Sales\n\n- Slow\n- Acme is being sold'))).toBeNull()
+  expect(await draft()).toBe('## Sales\n\n- Slow')
+})
+
+it('doesn’t add a takeaway again beside its replacement', async () => {
+  const { open, draft, save } = await aDraft('## Jobs')
+  const jobs = await open(0)
+  valued(await jobs.addTakeaway('Avoid working for Acme'))
+  await save('## Jobs\n\n### Takeaways\n\n- Ask around')
+
+  expect(valued(await jobs.addTakeaway('Avoid working for Acme'))).toBeNull()
+  expect(await draft()).toBe('## Jobs\n\n### Takeaways\n\n- Ask around')
+})
+
+it('refuses a program’s retry that would bring back a cut line', async () => {
+  const { open, draft, save, organizer, eventId } = await aDraft('## Deals')
+  const { place } = await open(0)
+  const action = { ...place, action: 'save-topic', base: '## Deals', markdown: '## Deals\n\n- Acme' } as const
+  valued(await runNotesAction(organizer, eventId, action))
+  await save('## Deals')
+
+  expect(codeOf(await runNotesAction(organizer, eventId, action))).toBe('edited-meanwhile')
+  expect(await draft()).toBe('## Deals')
+})
+
+it('cuts a line that was moved to another topic, and follows a new title', async () => {
+  const { open, draft, save } = await aDraft('## Tea\n\n- Green\n- Black\n- Secret\n\n## Cake\n\n- Plum')
+  const tea = await open(0)
+  await save('## Cake\n\n- Plum\n- Secret\n\n## Teas\n\n- Green\n- Black')
+
+  expect(valued(await tea.save('## Tea\n\n- White\n- Green\n- Black'))).toBeNull()
+  expect(await draft()).toBe('## Cake\n\n- Plum\n\n## Teas\n\n- White\n- Green\n- Black')
+})
+
+it('keeps definitions out of the field, also after a conflict, and in the notes', async () => {
+  const notesWith = (line: string) =>
+    `## Tea\n\nSee [the study][1].\n\n## Mugs\n\n${line}\n\n[1]: https://example.org/study`
+  const { open, draft } = await aDraft(notesWith('They chip.'))
+  const [mine, theirs] = [await open(1), await open(1)]
+  valued(await theirs.save('## Mugs\n\nThey last.'))
+
+  expect(await draft()).toBe(notesWith('They last.'))
+  expect(valued(await mine.save('## Mugs\n\nThey break.'))?.merged).toEqual({
+    text: '## Mugs\n\nThey last.',
+    overlaps: [{ at: 2, saved: ['They last.'], mine: ['They break.'] }],
+  })
+})
+
+it('shows both versions of a changed topic once the version that it was opened on is gone', async () => {
+  const { open, save } = await aDraft('## Tea\n\n- Green')
+  const tea = await open(0)
+  await save('## Tea\n\n- Black')
+  await db().textVersion.deleteMany()
+
+  expect(valued(await tea.save('## Tea\n\n- Green\n- White'))?.merged.overlaps).toEqual([
+    { at: 2, saved: ['- Black'], mine: ['- Green', '- White'] },
+  ])
+})
+
+it('saves nothing into the draft of a board that was reopened', async () => {
+  const { open, draft, undo } = await aDraft()
+  const rooms = await open(0)
+  await undo()
+
+  expect(codeOf(await rooms.addTakeaway('Ask early'))).toBe('topic-gone')
+  expect(await draft()).toBe('')
 })
 
 it('doesn’t bring back what left a draft that follows its board', async () => {
@@ -73,12 +151,9 @@ it('doesn’t bring back what left a draft that follows its board', async () => 
   await db().line.deleteMany()
   await updateNotesDraft(eventId)
 
-  const conflict = valued(await rooms.save(rooms.text.replace('## Rooms', '## Halls')))
-  expect(conflict?.merged.text).toMatch(/^## Halls/)
-  expect(conflict?.merged.text).not.toContain('Book the room')
-
-  valued(await rooms.addTakeaway('Ask early'))
-  expect(await draft()).toContain('- Ask early')
+  expect(valued(await rooms.addTakeaway('Ask early'))).toBeNull()
+  expect(valued(await rooms.save(rooms.text.replace('## Rooms', '## Halls')))).toBeNull()
+  expect(await draft()).toMatch(/^## Halls.*- Ask early/s)
   expect(await draft()).not.toContain('Book the room')
 })
 

@@ -122,7 +122,7 @@ it('merges a topic that someone else changed, and keeps what was typed', async (
   expect(page.field(label).value).toBe(text)
 
   page.fill(label, text.replace('two', 'three'))
-  await notes.save(`${text.replace('two', 'four')}\n\n## Queues`)
+  await notes.save(`## Queues\n\n${text.replace('two', 'four')}`)
   await page.press('Save topic')
   expect(page.text()).toContain('Someone else just changed this topic')
   expect(page.field(label).value).toContain('Use four')
@@ -131,7 +131,7 @@ it('merges a topic that someone else changed, and keeps what was typed', async (
   expect(page.field(label).value).toContain('Use three')
   await page.press('Save topic')
   expect(page.findAll('textarea', label)).toHaveLength(0)
-  expect((await notes.read()).markdown).toBe(`${text.replace('two', 'three')}\n\n## Queues`)
+  expect((await notes.read()).markdown).toBe(`## Queues\n\n${text.replace('two', 'three')}`)
 })
 
 it('adds a link of published notes to the library', async () => {

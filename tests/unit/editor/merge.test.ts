@@ -76,6 +76,57 @@ describe('merging two texts', () => {
   })
 })
 
+describe('merging texts with headings', () => {
+  /** A capital is a topic, `_` the heading Takeaways, `!` a title, and any other letter an item. */
+  const headings: Record<string, string> = { _: '### Takeaways', '!': '# Title' }
+  const notes = (letters: string) =>
+    [...letters]
+      .map((one) => (/[a-z]/.test(one) ? `- ${one}` : `\n${headings[one] ?? `## ${one}`}\n`))
+      .join('\n')
+      .replace(/\n{3,}/g, '\n\n')
+      .trim()
+
+  it.each([
+    ['my line at the end with their new topic', 'AaBb', 'AaBbCc', 'AaBbx', 'AaBbxCc'],
+    ['my note with their takeaway', 'Aa', 'Aa_t', 'Aax', 'Aax_t'],
+    ['two first takeaways', 'AaBb', 'Aa_tBb', 'Aa_xBb', 'Aa_txBb'],
+    ['my takeaway with the cut of another', 'Aa_tBb', 'AaBb', 'Aa_tBb_x', 'AaBb_x'],
+    ['my line with their new order', 'AaBb', 'BbAa', 'AaBbx', 'BbxAa'],
+    ['my line with their new heading', 'AaBb', 'AaRb', 'AaBbx', 'AaRbx'],
+    ['their line with my new heading', 'AaBb', 'AaBbt', 'AaRb', 'AaRbt'],
+    ['my line with their title', 'AaBb', '!AaBb', 'AaxBb', '!AaxBb'],
+    ['my cut with their move of the line', 'AaBbc', 'AacBb', 'AaBb', 'AaBb'],
+    ['my cut with their move of its topic', 'AaBbcCd', 'BbcAaCd', 'AaBbCd', 'BbAaCd'],
+    ['my rewording with their move of the line', 'AaBbc', 'AacBb', 'AaBbx', 'AaBbx'],
+    ['two new topics', 'Aa', 'AaTt', 'AaXx', 'AaTtXx'],
+  ])('joins %s', (_what, base, saved, mine, merged) => {
+    expect(mergeTexts(notes(base), notes(saved), notes(mine))).toEqual({ text: notes(merged), overlaps: [] })
+  })
+
+  it.each([
+    ['my line in a topic that they cut', 'AaBb', 'Aa', 'AaBbx', 'Aa', 'AaBbx'],
+    ['my takeaway in a topic that they cut', 'AaBbCc', 'AaCc', 'AaBb_xCc', 'AaCc', 'AaBb_xCc'],
+    ['my line in a topic that they replaced', 'AaBb', 'AaTt', 'AaBbx', 'AaTt', 'AaTtBbx'],
+    ['my line in a topic that they joined with another', 'AaBb', 'Aab', 'AaBbx', 'Aab', 'AaBbx'],
+    ['my cut of a topic that they added to', 'AaBb', 'AaBbt', 'Aa', 'AaBt', 'Aa'],
+    ['my place for a line that both moved', 'AaBbCcd', 'AadBbCc', 'AaBbdCc', 'AadBbCc', 'AaBbdCc'],
+    ['my heading for a topic that both renamed', 'Aa', 'Ta', 'Xa', 'Ta', 'Xa'],
+    ['only the line that both reworded', 'Aabc', 'Aatc', 'Axyz', 'Axtz', 'Axyz'],
+  ])('offers %s', (_what, base, saved, mine, merged, used) => {
+    const result = mergeTexts(notes(base), notes(saved), notes(mine))
+    expect(result.text).toBe(notes(merged))
+    expect(result.overlaps.map((overlap) => withMyLines(result.text, overlap).trim())).toEqual([notes(used)])
+  })
+
+  it('knows an underlined heading, and takes none from a code block', () => {
+    const [tea, cake] = ['Tea\n---\n\n```\n## Code\n```', 'Cake\n----\n\n- Plum']
+    expect(mergeTexts(`${tea}\n\n${cake}`, `${cake}\n\n${tea}`, `${tea}\nGreen\n\n${cake}`)).toEqual({
+      text: `${cake}\n\n${tea}\nGreen`,
+      overlaps: [],
+    })
+  })
+})
+
 describe('merging lists', () => {
   it('gives a list the lines of both', () => {
     const [opened, theirs] = [

@@ -24,6 +24,33 @@ it('replaces a topic, and keeps every other character', () => {
   expect(withTopicText(notes, topicAt(0), '## Time')).toBe(notes.replace(clocks, '## Time'))
 })
 
+const [link, footnote] = ['[1]: https://example.org/study', '[^size]: Only nine\n    kettles.']
+const kettles = '## Kettles\n\nSee [the study][1].[^size]'
+
+it.each([
+  [`They chip.\n\n${link}\n${footnote}`, 'They chip.'],
+  [`${link}\n\n${footnote}\n\nThey chip.`, 'They chip.'],
+  [`> They\n>\n> ${link}\n\n${footnote}\n\nchip.`, '> They\n>\n\nchip.'],
+  [`[Ana]: agreed\n\n${link}\n${footnote}`, '[Ana]: agreed'],
+])('keeps the definitions in %j out of the topic’s text, and in the notes', (body, text) => {
+  const before = `${kettles}\n\n## Mugs\n\n${body}`
+  const mugs = topicAt(1, before)
+  const after = withTopicText(before, mugs, '## Cups')
+
+  expect(mugs.text).toBe(`## Mugs\n\n${text}`)
+  expect(after).toBe(`${kettles}\n\n## Cups\n\n${link}\n\n${footnote}`)
+  expect(keepsOtherParts(before, mugs, after)).toBe(true)
+  expect(keepsOtherParts(before, mugs, withTopicText(before, mugs, '## Cups\n\n```'))).toBe(false)
+})
+
+it('moves a definition that is no longer used to the topic that used it', () => {
+  const before = `${kettles}\n\n## Mugs\n\n${link}\n\n${footnote}`
+  const after = withTopicText(before, topicAt(0, before), '## Kettles\n\nSmall.[^size]')
+
+  expect(after).toBe(`## Kettles\n\nSmall.[^size]\n\n${link}\n\n## Mugs\n\n${footnote}`)
+  expect(keepsOtherParts(before, topicAt(0, before), after)).toBe(true)
+})
+
 it.each([
   ['## Queues\n\n## A second topic', true],
   ['## Queues\n\n```\nopen', false],

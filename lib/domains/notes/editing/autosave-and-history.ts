@@ -214,11 +214,14 @@ export async function getTextVersion(
 /** A typed text with the other editors' `changes` in it. */
 export type Merge = { markdown: string; changes: DiffBlock[]; overlaps: Overlap[] }
 
-/** Merges the changes that others have saved since `revision` into a typed text. Saves nothing. */
+/**
+ * Merges the changes that others have saved since `revision` into a typed text. Saves nothing. `sent` is the text that the
+ * form sent for that revision, if other changes were saved along with it.
+ */
 export async function mergeTypedWithSavedText(
   actor: Actor,
   ref: TextRef,
-  typed: { markdown: string; revision: number },
+  typed: { markdown: string; revision: number; sent?: string | undefined },
 ): Promise<Result<Merge>> {
   const text = await loadEditableText(db(), actor, ref)
   if (!text.ok) return text
@@ -234,7 +237,7 @@ export async function mergeTypedWithSavedText(
   // Without the base, no one knows who changed what.
   if (!owner || !base) return ok(mergeOf(keepApart(theirs, mine), []))
 
-  const before = withoutPrivate(base.markdown).trim()
+  const before = withoutPrivate(typed.sent ?? base.markdown).trim()
   const merged = mergeTexts(before, theirs, mine, await readTextsAfterRevision(db(), owner, typed.revision))
   return ok(mergeOf(merged, compareTexts(await withoutHiddenQuotes(text.value, before), theirs)))
 }

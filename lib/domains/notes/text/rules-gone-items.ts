@@ -3,7 +3,7 @@ import { textMarkdown } from './rules.ts'
 import { isUntitled } from './rules-headings.ts'
 import { findItemLines, type ItemLine } from './rules-item-lines.ts'
 import { passagesOf } from './rules-passages.ts'
-import { hasWords, withoutLines } from './rules-remove-items.ts'
+import { hasWords, withoutPassages } from './rules-remove-items.ts'
 
 // Decides which lines of the notes must go, because their items were hidden, withdrawn or rewritten on the board.
 
@@ -57,7 +57,7 @@ export function followBoard(markdown: string, items: readonly BoardText[], mayRe
 
   // If the new words were there before, that line isn't their author's to take back.
   const rewritten = items.map((item) => (item.newText ? { ...item, text: item.newText, isGone: false } : item))
-  const others = findItemLines(withoutLines(markdown, gone).split('\n'), rewritten)
+  const others = findItemLines(withoutPassages(markdown, gone).split('\n'), rewritten)
   const doubledIds = idsIn(others).filter((id) => items.some((item) => item.id === id && item.newText))
 
   const lines = markdown.split('\n')
@@ -73,7 +73,7 @@ export function followBoard(markdown: string, items: readonly BoardText[], mayRe
   const leftIds = hadLine.flatMap(({ id, isGone }) => (isGone && id && !idsIn(rewrites).includes(id) ? id : []))
   const removed = gone.filter((line) => !rewrites.includes(line))
 
-  return { markdown: withoutLines(lines.join('\n'), removed), gone, newIds: [...leftIds, ...doubledIds] }
+  return { markdown: withoutPassages(lines.join('\n'), removed), gone, newIds: [...leftIds, ...doubledIds] }
 }
 
 /** Keeps the line's marker, label, owner and date. */
@@ -102,7 +102,7 @@ export function makeOlderTextFilter(
   const kept = passagesOf(saved.split('\n')).map(({ written }) => ({ id: null, text: written, isGone: false }))
   const items = [...board.items, ...[...new Set(goneWords)].map(asGone), ...kept]
 
-  return (markdown) => withoutLines(markdown, findGoneLines(markdown, { ...board, items }))
+  return (markdown) => withoutPassages(markdown, findGoneLines(markdown, { ...board, items }))
 }
 
 /** In a draft that the board wrote, a line that stands for nothing on it has gone. */

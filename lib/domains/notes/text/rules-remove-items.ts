@@ -83,7 +83,7 @@ class ItemRemover {
   }
 }
 
-export function withoutLines(
+export function withoutPassages(
   markdown: string,
   gone: readonly Pick<Passage, 'at' | 'written' | 'isMergedTitle'>[],
 ): string {

@@ -1,14 +1,29 @@
 import type { Element, RootContent } from 'hast'
+import type { Root as Source } from 'mdast'
 import { lineMarkdown } from '#domains/notes/text/rules'
 import { draftHeadingOf } from '#domains/notes/text/rules-headings'
+import { withoutLines } from '#domains/site/rules-text-versions'
+import { findUsedDefinitions } from '#lib/markdown/as-typed'
 import { isHeading } from '#lib/markdown/headings'
+import { isTooSlowToParse } from '#lib/markdown/limits'
 import { parseStoredMarkdown, renderWithPositions } from '#lib/markdown/render'
 import { topicRangesOf } from './rules.ts'
 import { isShownAsTopic, takeawaysIn } from './view-group-blocks-by-label.ts'
 import { topicBodyOf } from './view-outline.ts'
 
-/** A topic's part of the Markdown, which starts at the offset `from`. `level` is that of its heading. */
-export type TopicText = { title: string; level: number; from: number; text: string; hasTakeaway: boolean }
+type Range = { from: number; to: number }
+
+/** A footnote, or the address of a link such as `[the study][1]`. Any topic may use it. */
+type Definition = Range & { name: string; text: string }
+
+/** A topic's part of the Markdown. `text` is that part without its `definitions`, and `level` is that of its heading. */
+export type TopicText = Range & {
+  title: string
+  level: number
+  text: string
+  definitions: Definition[]
+  hasTakeaway: boolean
+}
 
 const treeOf = (markdown: string) => renderWithPositions(parseStoredMarkdown(markdown), markdown)
 
@@ -16,18 +31,46 @@ const countTakeaways = (body: readonly RootContent[]) => topicBodyOf(body).parts
 
 /** The topics that readers see. They are found in the rendered notes, so a heading in a code block is none. */
 export function topicTextsOf(markdown: string): TopicText[] {
-  const tree = treeOf(markdown)
+  const source = parseStoredMarkdown(markdown)
+  const tree = renderWithPositions(source, markdown)
+  const allDefinitions = definitionsOf(markdown, source)
 
   return topicRangesOf(tree)
     .filter((topic) => isShownAsTopic(topic, tree))
     .map(({ title, firstBlock, lastBlock }) => {
       const heading = tree.children[firstBlock] as Element
       const from = heading.position?.start.offset ?? 0
-      const to = tree.children.slice(lastBlock + 1).find((node) => isHeading(node))?.position?.start.offset
+      const next = tree.children.slice(lastBlock + 1).find((node) => isHeading(node))?.position?.start.offset
+      const to = from + markdown.slice(from, next).trimEnd().length
+      const definitions = allDefinitions.filter((one) => one.from > from && one.from < to)
+      const text = sliceWithout(markdown, { from, to }, definitions).trimEnd()
       const hasTakeaway = countTakeaways(tree.children.slice(firstBlock + 1, lastBlock + 1)) > 0
 
-      return { title, level: Number(heading.tagName[1]), from, text: markdown.slice(from, to).trimEnd(), hasTakeaway }
+      return { title, level: Number(heading.tagName[1]), from, to, text, definitions, hasTakeaway }
     })
+}
+
+/** Only those in use: readers see any other, such as "[Ana]: agreed", as a line of its topic. */
+function definitionsOf(markdown: string, source: Source = parseStoredMarkdown(markdown)): Definition[] {
+  return [...findUsedDefinitions(source, 'text')].map(([name, { position }]) => {
+    const { offset: from = 0, column = 1 } = position?.start ?? {}
+    const to = position?.end.offset ?? from
+    // Inside a quote, each further line starts with its marks.
+    const text = markdown.slice(from, to).replace(new RegExp(`(?<=\\n)[> ]{0,${column - 1}}`, 'g'), '')
+    return { name, from, to, text }
+  })
+}
+
+/** A part of the Markdown without these ranges, and without the lines that they leave empty. */
+export function sliceWithout(markdown: string, part: Range, ranges: readonly Range[]): string {
+  const inside = ranges.filter(({ from }) => from >= part.from && from < part.to)
+  const starts = [part.from, ...inside.map(({ to }) => to)]
+  // Users' text never contains NUL.
+  const marked = starts.map((from, at) => markdown.slice(from, inside[at]?.from ?? part.to)).join('\0')
+
+  return withoutLines(marked.replace(/^[> ]*\0(?:\s*\0)*[ \t]*$/gm, '\0').split('\n'), (line) => line === '\0')
+    .join('\n')
+    .replaceAll('\0', '')
 }
 
 /** What finds a topic again in later notes. Topics with one title go by their text, since their order may change. */
@@ -39,8 +82,21 @@ export function identityOf(topic: TopicText, all: readonly TopicText[]): string 
   return `${copies.indexOf(topic)}/${copies.length}\n${topic.text}`
 }
 
-export function withTopicText(markdown: string, { from, text }: TopicText, newText: string): string {
-  return markdown.slice(0, from) + newText + markdown.slice(from + text.length)
+/** The topic's definitions follow its new text. So do those that only its old text used, or another topic would show them. */
+export function withTopicText(markdown: string, topic: TopicText, newText: string): string {
+  if (newText === topic.text) return markdown
+
+  const replaced = (brought: readonly Definition[]) =>
+    sliceWithout(markdown, { from: 0, to: topic.from }, brought) +
+    [newText, ...[...topic.definitions, ...brought].map(({ text }) => text)].join('\n\n') +
+    sliceWithout(markdown, { from: topic.to, to: markdown.length }, brought)
+
+  const after = replaced([])
+  const outside = definitionsOf(markdown).filter(({ from }) => from < topic.from || from >= topic.to)
+  if (outside.length === 0 || isTooSlowToParse(after)) return after
+
+  const used = new Set(definitionsOf(after).map(({ name }) => name))
+  return replaced(outside.filter(({ name }) => !used.has(name)))
 }
 
 /** False if the new text spills over, as an open code block or a missing heading does. */
@@ -48,9 +104,10 @@ export function keepsOtherParts(before: string, topic: TopicText, after: string)
   const texts = new Set(topicTextsOf(after).map(({ text }) => text))
   if (topicTextsOf(before).some(({ from, text }) => from !== topic.from && !texts.has(text))) return false
 
-  const rest = before.slice(topic.from + topic.text.length).trimStart()
-  const starts = parseStoredMarkdown(after).children.map(({ position }) => position?.start.offset)
-  return rest === '' || starts.includes(after.length - rest.length)
+  const following = [...topic.definitions.map(({ text }) => text), before.slice(topic.to).trimStart()]
+  const starts = parseStoredMarkdown(after).children.map(({ position }) => position?.start.offset ?? 0)
+  const isBlock = (line: string) => starts.includes(after.lastIndexOf(line))
+  return following.every((text) => text === '' || isBlock(text.split('\n')[0] ?? ''))
 }
 
 /** The topic's text with a takeaway, escaped as one from the board is. Idempotent. */

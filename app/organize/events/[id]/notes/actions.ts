@@ -13,12 +13,13 @@ import {
   redirectAndResetForms,
   withMyVersion,
 } from '#app/organize/editor-action-helpers'
+import { parseSentTexts } from '#components/editor/device-draft.ts'
 import type { TextFormState } from '#components/editor/editor-form-state.ts'
 import { serializeOverlaps } from '#components/editor/form-overlaps.ts'
 import { changedPrivacySettings } from '#components/notes/changed-privacy-settings.ts'
 import { mergeNotesEdit, notesToFormValues } from '#components/notes/notes-form-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/ui/form/form-state.ts'
-import { getTextHistory, uploadPicture } from '#domains/notes/editing/autosave-and-history'
+import { getTextHistory, keepTypedAsVersion, uploadPicture } from '#domains/notes/editing/autosave-and-history'
 import {
   publishNotes,
   saveNotes,
@@ -42,6 +43,7 @@ import { currentActor } from '#lib/http/current-request'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction, runActionWithFile } from '#lib/http/run-server-action'
+import { newId } from '#lib/ids'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
@@ -54,6 +56,10 @@ const reviewForm = eventIdForm.extend({
 })
 const emailForm = eventIdForm.extend({ emailsSubscribers: optionalBoolean })
 const takeBackForm = eventIdForm.extend({ readersKey: z.string().default('') })
+const topicForm = z.preprocess(
+  (values: FormValues) => ({ ...values, sentTexts: parseSentTexts(values) }),
+  eventIdForm.and(topicEdit),
+)
 const commands = { draft: saveNotesDraft, save: saveNotes, share: shareNotes, publish: publishNotes }
 const done = { share: 'shared', publish: 'published' }
 const textRefOf = (eventId: string): TextRef => ({ textKind: 'notes', textId: eventId })
@@ -83,25 +89,29 @@ export async function writeTopic(_before: FormState, form: FormData): Promise<Fo
   const { useMine, ...typed } = formValues(form)
   if (useMine) return withMyVersion({ ...typed, useMine })
 
-  return runForm(form, eventIdForm.and(topicEdit), {
+  return runForm(form, topicForm, {
     command: (actor, { eventId, ...edit }) => saveTopic(actor, eventId, edit),
     done: ({ eventId }, conflict) => {
-      if (conflict) return formAfterConflict(typed, conflict)
+      if (conflict) return formAfterConflict(eventId, typed, conflict)
       return typed.inPlace ? stayOnPage() : redirectAndResetForms(paths.organizeNotes(eventId), 'saved')
     },
     refused: (state) => {
-      // The page then shows who reads the notes now.
-      if (state.failure.code === 'edited-meanwhile') refresh()
+      // The page then shows who reads the notes now, and what has become of the topic.
+      if (state.failure.kind === 'conflict') refresh()
       return state
     },
   })
 }
 
-function formAfterConflict(typed: FormValues, { base, merged }: TopicConflict): FormState {
+async function formAfterConflict(eventId: string, values: FormValues, conflict: TopicConflict): Promise<FormState> {
+  const { revision, base, merged, typed } = conflict
+  // The page alone has the lines that stand beside the text, and a reload would lose them.
+  await keepTypedAsVersion(await currentActor(), textRefOf(eventId), { markdown: typed, revision, formId: newId() })
   refresh()
+
+  const basis = { revision: String(revision), base }
   const overlaps = merged.overlaps.length > 0 ? serializeOverlaps({ markdown: merged }) : ''
-  const { failure } = topicChanged()
-  return { failure, values: { ...typed, base, markdown: merged.text, overlaps } }
+  return { failure: topicChanged().failure, values: { ...values, ...basis, markdown: merged.text, overlaps } }
 }
 
 /** Adds a link from the published notes to the library. One without a title leads to the form. */

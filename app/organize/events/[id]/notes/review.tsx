@@ -8,9 +8,9 @@ import { NewLinks } from '#components/notes/review/new-links.tsx'
 import { NotesDocument } from '#components/notes/review/notes-document.tsx'
 import { OrganizersOnlyNotice } from '#components/notes/review/organizers-only-notice.tsx'
 import { ReviewBar } from '#components/notes/review/review-bar.tsx'
+import { ReviewDrafts } from '#components/notes/review/review-drafts.tsx'
 import { takeawayFieldOf, textFieldOf } from '#components/notes/review/topic-fields.ts'
 import { EditTopicLink, TakeawayForm, TopicForm } from '#components/notes/review/topic-forms.tsx'
-import { UnsavedEdits } from '#components/notes/review/unsaved-edits.tsx'
 import { UnsavedNotes } from '#components/notes/review/unsaved-notes.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -48,10 +48,12 @@ export async function Review({ page, query, warnings }: Props): Promise<ReactNod
   )
 
   return (
-    <UnsavedEdits
-      owner={`${actor.id} ${event.id}`}
+    <ReviewDrafts
+      who={actor.id}
+      eventId={event.id}
       fieldIds={topics.flatMap(fieldIdsOf)}
-      initial={opened ? { [textFieldOf(opened.id)]: { base: opened.text, markdown: opened.text } } : {}}
+      openedIds={opened ? [textFieldOf(opened.id)] : []}
+      versionIds={page.history.versions.map(({ id }) => id)}
     >
       {isDraft ? null : allWarnings}
       <div data-reaches-readers className="empty:hidden">
@@ -85,7 +87,7 @@ export async function Review({ page, query, warnings }: Props): Promise<ReactNod
         <NewLinks eventId={event.id} links={links} add={addLink} />
       </NotesDocument>
       <Recap page={page} isOpen={Boolean(query.post)} />
-    </UnsavedEdits>
+    </ReviewDrafts>
   )
 }
 
@@ -95,10 +97,12 @@ const fieldIdsOf = ({ id, hasTakeaway }: EditableTopic) => [
 ]
 
 function toolsOf({ event, notes }: NotesPageData, { id, title, text, hasTakeaway }: EditableTopic): TopicTools {
-  const props = { place: { eventId: event.id, topicId: id, seen: notes.visibility }, title }
+  const place = { eventId: event.id, topicId: id, seen: notes.visibility, revision: String(notes.revision) }
+  const props = { place, title }
 
   return {
-    edit: <EditTopicLink {...props} text={text} />,
+    id,
+    edit: <EditTopicLink {...props} />,
     takeaway: hasTakeaway ? null : <TakeawayForm key={takeawayFieldOf(id)} {...props} action={writeTopic} />,
     form: <TopicForm key={textFieldOf(id)} {...props} text={text} action={writeTopic} />,
   }
