@@ -11,7 +11,7 @@ import { t } from '#lib/translation/t'
 import { type Autosaver, type AutosaveState, createAutosaver } from './autosaver.ts'
 import { useEditorAction } from './editor-actions.tsx'
 
-const sentFields = ['markdown', 'revision', 'formId', 'resumedId', 'addedIds', 'saveId', 'sentIds']
+const sentFields = ['markdown', 'revision', 'formId', 'resumedId', 'addedIds', 'addedTexts', 'saveId', 'sentIds']
 
 /** Autosaves the `markdown` field of the enclosing form to the server while the user types, and shows the status. */
 export function Autosave({ text }: { text: TextRef }): ReactNode {

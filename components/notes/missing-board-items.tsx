@@ -36,8 +36,8 @@ const kindLabels = perLanguage(() => ({
   link: t('Link'),
 }))
 
-/** `ids` has all that this form has added, and `asNew` the part that came from the list of new items. */
-type Added = { ids: readonly string[]; asNew: readonly string[] }
+/** `ids` and `texts` have all that this form has added, and `asNew` the part that came from the list of new items. */
+type Added = { ids: readonly string[]; texts: readonly string[]; asNew: readonly string[] }
 
 function sortOffers(markdown: string, items: readonly BoardOffer[], added: Added) {
   const inText = new Set(items.filter(makeItemInNotesTest(markdown)))
@@ -62,7 +62,7 @@ function sortOffers(markdown: string, items: readonly BoardOffer[], added: Added
 export function MissingBoardItems({ items, typed }: { items: readonly BoardOffer[]; typed: FormValues }): ReactNode {
   const [markdown, setMarkdown] = useState(typed.markdown ?? '')
   const containerRef = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
-  const [added, setAdded] = useState<Added>({ ids: [], asNew: [] })
+  const [added, setAdded] = useState<Added>({ ids: [], texts: [], asNew: [] })
   const text = useDeferredValue(markdown)
   // Lags with the text, or an item that was just added would look cut for a moment.
   const addedToText = useDeferredValue(added)
@@ -82,7 +82,8 @@ export function MissingBoardItems({ items, typed }: { items: readonly BoardOffer
 
     const ids = new Set([...added.ids, ...wanted.flatMap(idsAddedWith)])
     const asNew = fresh.map(idOfItem).filter((id) => ids.has(id))
-    setAdded({ ids: [...ids], asNew })
+    const texts = new Set([...added.texts, ...wanted.map(textOfMissingItem)])
+    setAdded({ ids: [...ids], texts: [...texts], asNew })
     setFieldValue(field, withMissingItems(field.value, wanted))
   }
 
@@ -97,6 +98,7 @@ export function MissingBoardItems({ items, typed }: { items: readonly BoardOffer
   return (
     <div ref={containerRef} className="grid gap-2">
       <input type="hidden" name="addedIds" value={added.ids.join(' ')} readOnly />
+      <input type="hidden" name="addedTexts" value={added.texts.join('\n')} readOnly />
       {fresh.length > 0 ? (
         <NewItemsCard
           missing={missing}

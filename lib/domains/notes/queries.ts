@@ -28,7 +28,7 @@ import { notesUrlOf, opensSharedNotes } from './queries-shared-link.ts'
 import { socialMediaRecapOf } from './rules-social-media-recap.ts'
 import { separateUnpublishable } from './rules-unpublishable.ts'
 import * as store from './store.ts'
-import { readBoardTexts } from './store-board-texts.ts'
+import { readShownAndGoneTexts } from './store-board-texts.ts'
 import { readBoardOffers } from './store-taken-items.ts'
 import { filterPhrasesQuotedInNotes, type NotesForEditor, type NotesView, readersKeyOf, topicTitlesOf } from './view.ts'
 
@@ -93,7 +93,7 @@ async function findPrivateText({ event, joinUrl, notes }: store.EventWithNotes):
   const phrases = [...hidden, ...(await store.readTakenBackTexts(db(), event.id))]
   const hiddenWords = [...new Set(filterPhrasesQuotedInNotes(notes.tree, phrases))]
 
-  const { rest, found } = separateUnpublishable(notes, { joinUrl, board: await readBoardTexts(db(), event.id) })
+  const { rest, found } = separateUnpublishable(notes, { joinUrl, board: await readShownAndGoneTexts(db(), event.id) })
   const inRest = filterTextsContainedIn(rest.markdown, phrases).map(textOfPhrase)
   return { hiddenWords, unpublishable: found, partlyQuoted: hiddenWords.filter((words) => inRest.includes(words)) }
 }

@@ -1,5 +1,6 @@
 import { dueSuffix } from '#domains/notes/text/rules-headings'
 import { findItemLines } from '#domains/notes/text/rules-item-lines'
+import { withoutNamesInBrackets } from '#domains/notes/text/rules-names-in-brackets'
 import { findActionItems } from '#domains/notes/topics/rules-action-items'
 import { normalizeForMatching } from '#lib/text/find-in-markdown'
 
@@ -10,72 +11,70 @@ export type OwnedItem = { text: string; owner?: { id: string; shownName: string 
 
 export const nameKeyOf = normalizeForMatching
 
-/** What stands in brackets after each action that has a line in these notes, apart from its date. Empty if nothing does. */
-export function namesAfterActions<Item extends OwnedItem>(markdown: string, items: readonly Item[]): Map<Item, string> {
-  const names = findItemLines(markdown.split('\n'), items).flatMap((line) => {
-    const rest = line.written.slice(line.written.indexOf(line.words) + line.words.length)
-    const name = /^ \((.*?)(?:, )?\)$/.exec(rest.replace(dueSuffix, ''))?.[1] ?? ''
-    return line.items.filter(({ owner }) => owner).map((item) => [item, name] as const)
+/** What stands in brackets after these actions, apart from their dates. */
+export function namesAfterActions<Item extends OwnedItem>(
+  markdown: string,
+  actions: readonly Item[],
+): Map<Item, string> {
+  if (actions.length === 0) return new Map()
+
+  const lines = markdown.split('\n').filter((line) => line.endsWith(')'))
+
+  const names = findItemLines(lines, actions).flatMap(({ written, words, items }) => {
+    const rest = written.slice(written.indexOf(words) + words.length)
+    const name = /^ \((.*?)(?:, )?\)$/.exec(rest.replace(dueSuffix, ''))?.[1]
+    return name ? items.map((item) => [item, name] as const) : []
   })
   return new Map(names)
 }
 
 /**
- * Removes names from the brackets of every action, however it is worded. Dates and other names stay. So does a name after
- * an action that the board shows with someone of that name.
+ * Returns a function that removes names from the brackets of every action, however it is worded. Dates stay, and so do the
+ * names of others, also of a namesake after their own action.
+ * @param shownKeys - the names that the board shows
  */
-export function withoutOwnerNames(
-  markdown: string,
+export function makeNameFilter(
   items: readonly OwnedItem[],
   isGoneName: (key: string) => boolean,
-): string {
-  const lines = markdown.split('\n')
-  // Finding the actions parses the notes, which few saves need.
-  if (lines.every((line) => withoutNames(line, isGoneName) === line)) return markdown
+  shownKeys: readonly string[],
+): (markdown: string) => string {
+  const clean = (line: string, ownKeys: readonly string[] = []) =>
+    withoutNamesInBrackets(line, (name) => {
+      const key = nameKeyOf(name)
+      if (isGoneName(key) && !ownKeys.includes(key)) return 'gone'
+      return shownKeys.includes(key) ? 'shown' : undefined
+    })
 
-  const found = findItemLines(lines, items).filter((line) => line.items.some(({ owner }) => owner))
-  const actions = new Set([...found.map(({ at }) => at), ...findActionItems(markdown).flatMap(({ lines }) => lines)])
+  // Finding the actions parses the text, which few need. Versions share most of their lines.
+  const known = new Map<string, boolean>()
+  const hasName = (line: string) => known.getOrInsertComputed(line, () => clean(line) !== line)
 
-  const cleaned = lines.map((line, at) => {
-    const owners = found.find((one) => one.at === at)?.items.flatMap(({ owner }) => owner?.shownName ?? []) ?? []
-    const shown = owners.map(nameKeyOf)
-    return actions.has(at) ? withoutNames(line, (key) => isGoneName(key) && !shown.includes(key)) : line
-  })
-  return cleaned.join('\n')
-}
+  return (markdown) => {
+    const lines = markdown.split('\n')
+    if (!lines.some(hasName)) return markdown
 
-/** What can stand before or after a name: a bracket that is no link's, or what joins two names in the site's languages. */
-const boundary = /(?<!\])\(|\)|[,;:] | (?:[&+/–—-]|and|und|y|et|e) /g
-const maxBoundariesInName = 6
-
-type Boundary = { from: number; to: number; sign: string; isInBrackets: boolean }
-
-function boundariesOf(line: string): Boundary[] {
-  let depth = 0
-  return [...line.matchAll(boundary)].map(({ 0: sign, index: from }) => {
-    if (sign === '(') depth++
-    if (sign === ')') depth = Math.max(0, depth - 1)
-    return { from, to: from + sign.length, sign, isInBrackets: depth > 0 }
-  })
-}
-
-/** A name can have commas and brackets of its own, so each run of parts is tried, the longest first. */
-function withoutNames(line: string, isGoneName: (key: string) => boolean): string {
-  const boundaries = boundariesOf(line)
-
-  for (const [at, before] of boundaries.entries()) {
-    if (!before.isInBrackets) continue
-
-    const ends = boundaries.slice(at + 1, at + 2 + maxBoundariesInName).filter(({ sign }) => sign !== '(')
-    const after = ends.findLast(({ from }) => isGoneName(nameKeyOf(line.slice(before.to, from))))
-    if (after) return withoutNames(withoutPart(line, before, after), isGoneName)
+    const actions = findActionLines(markdown, items)
+    return lines.map((line, at) => (actions.has(at) ? clean(line, actions.get(at)) : line)).join('\n')
   }
-  return line
 }
 
-function withoutPart(line: string, before: Boundary, after: Boundary): string {
-  if (before.sign !== '(') return line.slice(0, before.from) + line.slice(after.from)
-  if (after.sign !== ')') return line.slice(0, before.to) + line.slice(after.to)
+/** The index of each action's line, with the names that the board shows for that action. */
+function findActionLines(markdown: string, items: readonly OwnedItem[]): Map<number, string[]> {
+  const lines = markdown.split('\n')
+  const found = findItemLines(lines, items)
+  const foundItems = new Set(found.flatMap((line) => line.items))
 
-  return line.slice(0, before.from).trimEnd() + line.slice(after.to)
+  // An action in other words, under a heading in other words, can be any list item that ends in brackets.
+  const lacksAction = items.some((item) => item.owner?.shownName === null && !foundItems.has(item))
+  const isUnknownItem = (line: string, at: number) =>
+    /^\s*(?:[*+-]|\d+[.)]) .*\)\W*$/.test(line) && !found.some((one) => one.at === at)
+  const unnamed = [
+    ...findActionItems(markdown).flatMap((action) => action.lines),
+    ...lines.flatMap((line, at) => (lacksAction && isUnknownItem(line, at) ? at : [])),
+  ]
+
+  const ofBoard = found
+    .filter((line) => line.items.some(({ owner }) => owner))
+    .map(({ at, items: own }) => [at, own.flatMap(({ owner }) => owner?.shownName ?? []).map(nameKeyOf)] as const)
+  return new Map([...unnamed.map((at) => [at, [] as string[]] as const), ...ofBoard])
 }

@@ -48,7 +48,20 @@ export const idList = optional(z.string().transform((ids) => ids.split(' ').filt
 /** The board's items that were added in the editor. The text may no longer have them. */
 export const addedIds = idList
 
-export const notesForm = notesBody.extend({ addedIds, saveId: optional(id), emailsSubscribers: optionalBoolean })
+/** Their texts, one a line. By these, the server finds an item that the board has forgotten since. */
+export const addedTexts = optional(
+  z
+    .string()
+    .max(100_000)
+    .transform((texts) => texts.split(/\r?\n/)),
+)
+
+export const notesForm = notesBody.extend({
+  addedIds,
+  addedTexts,
+  saveId: optional(id),
+  emailsSubscribers: optionalBoolean,
+})
 export type NotesInput = z.output<typeof notesForm>
 
 export const notesVisibility = z.enum(['draft', 'shared', 'published'])

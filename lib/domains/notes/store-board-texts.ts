@@ -9,27 +9,32 @@ import { readWithdrawnHashes } from './store-withdrawn-hashes.ts'
 // What an event's board shows, and what was hidden, withdrawn or rewritten on it.
 
 /** `ownerId` is set for an action with an owner. */
-export type StoredText = BoardText & { id: string; isLine?: boolean; ownerId?: string | null }
+export type ItemRow = BoardText & { id: string; isHidden?: boolean; isLine?: boolean; ownerId?: string | null }
 
 /** The texts of all topics and lines. The notes below a hidden topic stay, and those below a removed one go with it. */
-export async function readStoredTexts(tx: Tx, boardId: string): Promise<StoredText[]> {
+export async function readItemRows(tx: Tx, boardId: string): Promise<ItemRow[]> {
   const topics = await tx.topic.findMany({ where: { boardId }, orderBy: { position: 'asc' } })
   const lines = await tx.line.findMany({ where: { boardId }, orderBy: { position: 'asc' } })
   const removedTopics = new Set(topics.filter(({ status }) => status === 'removed').map(({ id }) => id))
 
   return [
     ...topics.flatMap(({ id, title, details, hidden }) =>
-      textsOf(`${title}\n${details}`).map((text) => ({ id, text, isGone: hidden || removedTopics.has(id) })),
+      splitIntoTexts(`${title}\n${details}`).map((text) => ({
+        id,
+        text,
+        isHidden: hidden,
+        isGone: hidden || removedTopics.has(id),
+      })),
     ),
     ...lines.map(({ id, text, topicId, hidden, removed, ownerId }) => ({
-      ...{ id, text, ownerId, isLine: true },
+      ...{ id, text, ownerId, isHidden: hidden, isLine: true },
       isGone: hidden || removed || removedTopics.has(topicId ?? ''),
     })),
   ]
 }
 
 /** A line's text, or a topic's title and each line of its details, which are Markdown. */
-function textsOf(whole: string): string[] {
+function splitIntoTexts(whole: string): string[] {
   const [first = '', ...details] = whole.split('\n')
   return [first, ...details.map(wordsOfLine).filter(Boolean)]
 }
@@ -39,18 +44,18 @@ function textsOf(whole: string): string[] {
  * that changed twice meanwhile has both wordings there, and the notes can only have taken the first.
  */
 export type BoardState = {
-  stored: StoredText[]
-  withdrawn: (StoredText & { isFirst: boolean })[]
+  stored: ItemRow[]
+  withdrawn: (ItemRow & { isFirst: boolean })[]
   entries: TakenBackEntry[]
   takenIds: ReadonlySet<string>
 }
 
 export async function readBoardState(tx: Tx, eventId: string): Promise<BoardState> {
-  const stored = await readStoredTexts(tx, eventId)
+  const stored = await readItemRows(tx, eventId)
   const entries = await readTakenBackEntries(tx, eventId)
   const withdrawn = entries.flatMap(({ id, text }, at) => {
     const isFirst = entries.findIndex((other) => other.id === id) === at
-    return id ? textsOf(text).map((one) => ({ id, text: one, isGone: true, isFirst })) : []
+    return id ? splitIntoTexts(text).map((one) => ({ id, text: one, isGone: true, isFirst })) : []
   })
   return { stored, withdrawn, entries, takenIds: await readTakenIds(tx, eventId) }
 }
@@ -59,7 +64,7 @@ export async function readBoardState(tx: Tx, eventId: string): Promise<BoardStat
  * The items to look for in the notes. One that is gone counts only if the notes took it. Otherwise a guest could delete
  * any line, by writing its words and taking them back.
  */
-export function itemsOf({ stored, withdrawn, takenIds }: BoardState): BoardText[] {
+export function soughtItemsOf({ stored, withdrawn, takenIds }: BoardState): BoardText[] {
   const taken = withdrawn.filter(({ id, isFirst }) => isFirst && takenIds.has(id))
   const rewritten = stored.filter(({ id, isLine }) => isLine && taken.some((old) => old.id === id))
 
@@ -73,15 +78,15 @@ export function itemsOf({ stored, withdrawn, takenIds }: BoardState): BoardText[
 }
 
 /** Also knows the wordings that have left the notes, or were never in them, since an editor can still bring them in. */
-export async function readBoardTexts(tx: Tx, eventId: string): Promise<BoardTexts> {
+export async function readShownAndGoneTexts(tx: Tx, eventId: string): Promise<BoardTexts> {
   const state = await readBoardState(tx, eventId)
   const { stored, withdrawn, entries } = state
 
   const gone = [...stored.filter(({ isGone }) => isGone), ...withdrawn, ...entries]
   const keys = new Set(gone.map(({ text }) => wholeItemKeyOf(text)))
   const shownIds = new Set(stored.filter(({ isGone }) => !isGone).map(({ id }) => id))
-  const isHashed = await readWithdrawnHashes(tx, eventId, (id) => id === null || !shownIds.has(id))
+  const hashes = await readWithdrawnHashes(tx, eventId)
 
-  const isGoneWording = keys.size > 0 || isHashed ? (key: string) => keys.has(key) || !!isHashed?.(key) : undefined
-  return { items: itemsOf(state), isGoneWording }
+  const isGoneWording = (key: string) => keys.has(key) || hashes.idsOf(key).some((id) => !id || !shownIds.has(id))
+  return { items: soughtItemsOf(state), isGoneWording }
 }

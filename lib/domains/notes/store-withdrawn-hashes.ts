@@ -10,16 +10,15 @@ const maxHashesWithoutId = 1000
 
 const hasId = (entry: string) => entry.includes(':')
 
-/** Returns a test for keys, or null if no hash counts. `counts` is asked with null for the hashes without an id. */
+/** `idsOf` gives the id of each hash that a key has. That is null for a hash without one. */
 export async function readWithdrawnHashes(
   tx: Tx,
   eventId: string,
-  counts: (id: string | null) => boolean,
-): Promise<((key: string) => boolean) | null> {
-  const entries = (await readEntries(tx, eventId)).filter((entry) => counts(hasId(entry) ? entry.slice(0, 36) : null))
-  const hashes = new Set(entries.map((entry) => entry.split(':').at(-1)))
+): Promise<{ idsOf: (key: string) => (string | null)[] }> {
+  const byHash = Map.groupBy(await readEntries(tx, eventId), (entry) => entry.split(':').at(-1))
+  const entriesOf = (key: string) => (byHash.size > 0 && byHash.get(withdrawnTextHashOf(eventId, key))) || []
 
-  return hashes.size > 0 ? (key) => hashes.has(withdrawnTextHashOf(eventId, key)) : null
+  return { idsOf: (key) => entriesOf(key).map((entry) => (hasId(entry) ? entry.slice(0, 36) : null)) }
 }
 
 /** The caller has locked the notes. */

@@ -44,7 +44,7 @@ export function readTextAtRevision(
   tx: Tx,
   owner: VersionOwner,
   revision?: number,
-): Promise<Pick<SavedText, 'markdown' | 'fromBoard'> | null> {
+): Promise<{ markdown: string; fromBoard: boolean } | null> {
   return tx.textVersion.findFirst({
     where: { ...owner, formId: null, ...(revision !== undefined && { revision: { lte: revision } }) },
     select: { markdown: true, fromBoard: true },

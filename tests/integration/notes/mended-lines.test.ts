@@ -9,6 +9,7 @@ import { publishNotes, saveNotes } from '#domains/notes/editing/commands'
 import { updateNotesDraft } from '#domains/notes/editing/commands-draft-from-board'
 import { withdrawnTextHashOf } from '#lib/auth/withdrawn-text-hash'
 import { db } from '#lib/db/client'
+import { migrationNames, readMigrationSql } from '#lib/db/migrate/read-migration-files'
 import { newId } from '#lib/ids'
 import { wholeItemKeyOf } from '#lib/text/find-in-markdown'
 import { accepted, codeOf, run } from '#tests/integration/support/board'
@@ -128,6 +129,69 @@ it('refuses a withdrawn takeaway that an editor has added and mended, but not sa
   await send({ type: 'remove-line', lineId }, zora)
 
   expect(codeOf(await write(saveNotes, { markdown }))).toBe('private-text')
+})
+
+it.each(['save', 'autosave'])(
+  'drops an added takeaway that is withdrawn and then mended, at the next %s',
+  async (how) => {
+    const { organizer, ref, zora, rooms, send, publish, write, notes } = await aDraftWithTypos()
+    await publish((markdown) => markdown)
+    await send({ type: 'add-topic-takeaway', topicId: rooms, text: 'my bos is a fol' }, zora)
+    const { id: lineId } = await db().line.findFirstOrThrow({ where: { text: 'my bos is a fol' } })
+    await send({ type: 'remove-line', lineId }, zora)
+
+    const { markdown, revision } = await notes()
+    const typed = {
+      markdown: `${markdown}\n- My boss is a fool\n- Bring tea`,
+      revision,
+      addedTexts: ['my bos is a fol'],
+    }
+    accepted(
+      how === 'save'
+        ? await write(saveNotes, typed)
+        : await autosaveText(organizer, ref, { ...typed, formId: newId() }),
+    )
+
+    expect(await storedNotes()).toContain('Bring tea')
+    expect(await storedNotes()).not.toContain('boss')
+  },
+)
+
+it.each(['before', 'after'])(
+  'keeps a similar line that an editor types after the item left, %s being cut',
+  async (when) => {
+    const { organizer, ref, eventId, noteId, send, edit, notes, draft } = await aDraftWithTypos()
+    await edit((markdown) => (when === 'after' ? markdown.replace(`- ${typos.note[0]}`, '') : markdown))
+    await send({ type: 'hide', what: 'line', targetId: noteId })
+    const { markdown, revision } = await notes()
+    const typed = { markdown: `${markdown}\n- The cellar is not too damp`, revision }
+
+    expect(accepted(await mergeTypedWithSavedText(organizer, ref, typed)).markdown).toBe(typed.markdown)
+    await edit(() => typed.markdown)
+    await updateNotesDraft(eventId)
+    expect(await draft()).toBe(typed.markdown)
+  },
+)
+
+it('takes a hidden item’s very words out of published notes, even if an editor wrote them first', async () => {
+  const { send, publish, draft } = await aDraftWithTypos()
+  await publish(() => '- Bo is a fool\n- Bring tea')
+  await send({ type: 'set-takeaway', text: 'Bo is a fool' })
+  const { id: targetId } = await db().line.findFirstOrThrow({ where: { text: 'Bo is a fool' } })
+  await send({ type: 'hide', what: 'line', targetId })
+
+  expect(await draft()).toBe('- Bring tea')
+})
+
+it('keeps a published line whose earlier words 0.16.0 stored', async () => {
+  const { eventId, noteId, publish, draft } = await aDraftWithTypos()
+  await publish((markdown) => markdown)
+  await db().notes.updateMany({ data: { takenBack: [`${noteId}\nteh celar is to`] } })
+  const name = (await migrationNames()).find((one) => one.endsWith('_settle_taken_back')) ?? ''
+  await db().$executeRawUnsafe(await readMigrationSql(name))
+  await updateNotesDraft(eventId)
+
+  expect(await draft()).toContain(typos.note[0])
 })
 
 it('takes the mended wording again once its item is restored', async () => {

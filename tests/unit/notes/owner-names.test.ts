@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { nameKeyOf, namesAfterActions, withoutOwnerNames } from '#domains/notes/rules-owner-names'
+import { makeNameFilter, nameKeyOf, namesAfterActions } from '#domains/notes/rules-owner-names'
 import { buildNotesDraftMarkdown, type DraftLine } from '#domains/notes/text/rules'
 
 const owner = { id: 'mia', shownName: null }
 const without = (markdown: string, name = 'Mia Member', text = 'Write the doc') =>
-  withoutOwnerNames(markdown, [{ text, owner }], (key) => key === nameKeyOf(name))
+  makeNameFilter([{ text, owner }], (key) => key === nameKeyOf(name), [nameKeyOf('Mia Member Jr')])(markdown)
 
 const draftOf = (line: DraftLine) =>
   buildNotesDraftMarkdown([{ title: 'Docs', lines: [line], votes: 2, spentMs: 60_000, discussedOrder: 1 }])
@@ -29,6 +29,12 @@ it.each([
   ['- [ ] Publish it (**Mia Member**, by May 4)', '- [ ] Publish it (by May 4)'],
   ['- [ ] Publish it (by May 4, Mia Member)', '- [ ] Publish it (by May 4)'],
   ['- [ ] Publish it (Bo, Mia Member and Al) (urgent)', '- [ ] Publish it (Bo and Al) (urgent)'],
+  ['- [ ] Publish it (Mia Member by Friday)', '- [ ] Publish it (by Friday)'],
+  ['- [ ] Publish it (ask Mia Member)', '- [ ] Publish it (ask)'],
+  ['- [ ] Publish it (Mia Member/Bo)', '- [ ] Publish it (Bo)'],
+  ['- [ ] Publish it (@Mia Member?)', '- [ ] Publish it'],
+  ['- [ ] Publish it (Mia Member’s turn)', '- [ ] Publish it (turn)'],
+  ['### Who does what\n\n- Publish an article (Mia Member)', '### Who does what\n\n- Publish an article'],
   ['- [ ] Publish a long\n  article (Mia Member)', '- [ ] Publish a long\n  article'],
   ['**Next steps**\n\n1. Publish it (Mia Member)', '**Next steps**\n\n1. Publish it'],
   ['## Homework\n\nWrite the docs (Mia Member)', '## Homework\n\nWrite the docs'],
@@ -37,10 +43,17 @@ it.each([
 })
 
 it.each([
-  '- A good point (Mia Member)',
+  '- A good point (Mia Member)\n- [ ] Write the doc',
+  '- [ ] Write the doc (Mia Member Jr)',
   '- [ ] Write the doc with Mia Member',
   '- [ ] Write the doc (Mia Member-Smith)',
   '- [ ] Write the doc (Bo)',
 ])('leaves %j', (markdown) => {
   expect(without(markdown)).toBe(markdown)
+})
+
+it('takes no name out of a web address', () => {
+  const markdown = '- [ ] Write the doc (see https://example.org/mia/docs)'
+
+  expect(without(markdown, 'Mia')).toBe(markdown)
 })

@@ -88,7 +88,7 @@ type ParticipantActor = {
   sources?: Sources
   office?: ReadonlySet<Id>
   /** The lines that shared or published notes have taken. */
-  withReaders?: ReadonlySet<Id> | undefined
+  idsWithReaders?: ReadonlySet<Id> | undefined
   /** The sender's browser, if they are known only by their seat. */
   seatBrowser?: string | null
   byRsvpLink?: boolean
@@ -136,7 +136,7 @@ function decideParticipantCommand(
   if (refusedByServer) return refuse(refusedByServer)
 
   const events = eventsOfAcceptedCommand(known, command, by, at)
-  if (events.some((event) => rewritesLineIn(by.withReaders, board, event))) return refuse('in-the-notes')
+  if (events.some((event) => rewritesLineIn(by.idsWithReaders, board, event))) return refuse('in-the-notes')
 
   const exceedsRole =
     isOnlyActingModerator(known, by.id) &&

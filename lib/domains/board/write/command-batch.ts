@@ -53,13 +53,13 @@ import { admittedIdentityOf, attendeeOf, seatBrowserOf } from './identity-of-cla
 /**
  * Facts that only some commands need. `awayMs`: how long no moderator has been connected (null before the meeting).
  * `office`: the organizers and the event's moderators. `room`: the participants who count for a quorum.
- * `withReaders`: the lines that shared or published notes have taken.
+ * `idsWithReaders`: the lines that shared or published notes have taken.
  */
 type ExtraFacts = {
   awayMs?: number | null
   office?: ReadonlySet<Id>
   room?: readonly Id[]
-  withReaders?: ReadonlySet<Id>
+  idsWithReaders?: ReadonlySet<Id>
 }
 
 type JoinRequest = Extract<BoardRequest, { type: 'join' }>
@@ -174,7 +174,7 @@ export class CommandBatch {
       started: this.#started,
       meeting: this.#meeting,
       sources: this.#sources,
-      withReaders: this.#extraFacts.withReaders,
+      idsWithReaders: this.#extraFacts.idsWithReaders,
     }
 
     const isAnonymous = addsAnonymousTopic(command, who, this.#sources)

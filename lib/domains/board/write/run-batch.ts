@@ -60,7 +60,7 @@ export async function runCommandBatch(
     ...(timeUp && { room: await readQuorumParticipants(tx, boardId, participantsConnectedLocally(boardId)) }),
     ...(hasCommand('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
     ...(hasCommand('remove-participant') && { office: await readEventModerators(tx, boardId) }),
-    ...(['set-takeaway', 'edit-line'].some(hasCommand) && { withReaders: await readIdsWithReaders(tx, boardId) }),
+    ...(['set-takeaway', 'edit-line'].some(hasCommand) && { idsWithReaders: await readIdsWithReaders(tx, boardId) }),
   })
 
   const refs = earlierTopicRefsOf(requests, found.board)

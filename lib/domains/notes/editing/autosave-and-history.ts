@@ -10,7 +10,7 @@ import { resolveLinks, suggestLinkTargets } from '#domains/resources/mentions/qu
 import { type Bytes, resizePictureForStorage } from '#domains/site/pictures/queries'
 import { createPicture } from '#domains/site/pictures/store'
 import { getSite } from '#domains/site/queries'
-import { keepApart, type MergedText, mergeTexts, type Overlap } from '#domains/site/rules-merge-texts'
+import { keepApart, mergeTexts, type Overlap } from '#domains/site/rules-merge-texts'
 import { compareTexts, type DiffBlock, type TextHistory, type VersionItem } from '#domains/site/rules-text-versions'
 import {
   createAutosave,
@@ -19,6 +19,7 @@ import {
   listVersions,
   markAutosavesSetAside,
   type OwnAutosaves,
+  readAllVersions,
   readArrivedSave,
   readLatestAutosave,
   readTextAtRevision,
@@ -36,7 +37,7 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { offsetsAround } from '#lib/time/zone-rules'
 import { t } from '#lib/translation/t'
 import { loadNotesForEditor } from './commands.ts'
-import { readGoneItemFilter } from './queries-private-text.ts'
+import { readGoneItemFilter, withoutWhatBoardHides } from './queries-private-text.ts'
 import type { AutosaveInput, SaveIds, TextRef } from './rules.ts'
 
 /** Stores the text that the actor is typing, visible only to them. Never changes the saved text. */
@@ -60,8 +61,8 @@ async function storeAutosave(
     const arrived = await readArrivedSave(tx, owner, authorId, idsOf(input))
     const revision = Math.max(input.revision, arrived?.revision ?? 0)
     // A text from before someone was erased would put their name and words back into the versions.
-    const markdown =
-      revision < notesRevision ? (await readPrivacyFilter(tx, text.value))(input.markdown) : input.markdown
+    const typed = owner.notesId ? await withoutWhatBoardHides(tx, owner.notesId, input) : input.markdown
+    const markdown = revision < notesRevision ? (await readPrivacyFilter(tx, text.value, revision))(typed) : typed
     if (owner.notesId && addedIds) await markItemsTaken(tx, owner.notesId, addedIds)
 
     await deleteAutosaves(tx, authorId, input)
@@ -161,11 +162,20 @@ async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: Text
   return ok({ editorId, owner: { notesId: null, entryId: entry?.id ?? null }, saved: entry?.markdown ?? '' })
 }
 
-/** Returns a function that takes the items and names that the board no longer shows out of an older text of its notes. */
-async function readPrivacyFilter(tx: Tx, { owner, saved }: EditableText): Promise<(markdown: string) => string> {
+/**
+ * Returns a function that takes the items and names that the board no longer shows out of an older text of its notes.
+ * @param revision - what a typed text is based on. A line that is only similar to what left before that is the editor's own.
+ */
+async function readPrivacyFilter(
+  tx: Tx,
+  { owner, saved }: EditableText,
+  revision?: number,
+): Promise<(markdown: string) => string> {
   if (!owner?.notesId) return (markdown) => markdown
 
-  const withoutItems = await readGoneItemFilter(tx, owner.notesId, saved)
+  const versions =
+    revision === undefined ? await readAllVersions(tx, owner.notesId) : [await readTextAtRevision(tx, owner, revision)]
+  const withoutItems = await readGoneItemFilter(tx, owner.notesId, { saved, versions: versions.filter((one) => !!one) })
   const withoutNames = await readNameFilter(tx, owner.notesId)
   return (markdown) => withoutItems(withoutNames(markdown))
 }
@@ -187,7 +197,7 @@ export async function getTextHistory(actor: Actor, ref: TextRef): Promise<TextHi
   const unsaved = await readLatestAutosave(db(), owner, editorId)
   const typed = unsaved && {
     ...unsaved,
-    markdown: (await readPrivacyFilter(db(), text.value))(unsaved.markdown),
+    markdown: (await readPrivacyFilter(db(), text.value, unsaved.revision))(unsaved.markdown),
   }
   const resumed = typed?.markdown === saved ? null : typed
   const versions = (await listVersions(db(), owner, editorId)).filter(({ id }) => id !== resumed?.id)
@@ -227,7 +237,7 @@ export async function mergeTypedWithSavedText(
   if (!text.ok) return text
   const { owner, saved } = text.value
   const base = owner && (await readTextAtRevision(db(), owner, typed.revision))
-  const withoutPrivate = await readPrivacyFilter(db(), text.value)
+  const withoutPrivate = await readPrivacyFilter(db(), text.value, typed.revision)
   const mine = withoutPrivate(typed.markdown).trim()
   // Trimmed like the typed text: a generated draft ends with a line break.
   const theirs = saved.trim()
@@ -235,16 +245,13 @@ export async function mergeTypedWithSavedText(
   // A generated draft is empty while its board is reopened. Don't merge it, or the typed text would be deleted.
   if (base?.fromBoard && saved === '') return ok({ markdown: mine, changes: [], overlaps: [] })
   // Without the base, no one knows who changed what.
-  if (!owner || !base) return ok(mergeOf(keepApart(theirs, mine), []))
+  if (!owner || !base)
+    return ok({ markdown: theirs, overlaps: mine === theirs ? [] : keepApart(theirs, mine).overlaps, changes: [] })
 
   const before = withoutPrivate(typed.sent ?? base.markdown).trim()
   const merged = mergeTexts(before, theirs, mine, await readTextsAfterRevision(db(), owner, typed.revision))
-  return ok(mergeOf(merged, compareTexts(await withoutHiddenQuotes(text.value, before), theirs)))
-}
-
-function mergeOf({ text, overlaps }: MergedText, changes: DiffBlock[]): Merge {
-  const differing = overlaps.filter(({ saved, mine }) => saved.join('\n').trim() !== mine.join('\n').trim())
-  return { markdown: text, overlaps: differing, changes }
+  const changes = compareTexts(await withoutHiddenQuotes(text.value, before), theirs)
+  return ok({ markdown: merged.text, overlaps: merged.overlaps, changes })
 }
 
 /** Renders a text as its page would, without saving it. */

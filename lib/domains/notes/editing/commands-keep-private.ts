@@ -1,13 +1,14 @@
 import { lockEvent } from '#domains/events/store'
-import { readNameFilter, rememberOwnerNames, type Unnaming } from '#domains/notes/owner-names'
+import { type PendingChange, readNameFilter, rememberOwnerNames } from '#domains/notes/owner-names'
 import * as store from '#domains/notes/store'
-import { type BoardState, itemsOf, readBoardState } from '#domains/notes/store-board-texts'
+import { type BoardState, readBoardState, soughtItemsOf } from '#domains/notes/store-board-texts'
 import { markItemsNew } from '#domains/notes/store-taken-items'
 import { addWithdrawnHashes, type WithdrawnWords } from '#domains/notes/store-withdrawn-hashes'
-import { findGoneLines, followBoard, type GoneLine } from '#domains/notes/text/rules-gone-items'
+import { followBoard } from '#domains/notes/text/rules-follow-board'
+import { findGoneLines, type GoneLine } from '#domains/notes/text/rules-gone-items'
 import { passagesOf } from '#domains/notes/text/rules-passages'
 import type { NotesExtras } from '#domains/notes/view'
-import { readUnsavedTexts, rewriteVersions, saveVersion } from '#domains/site/store-text-versions'
+import { readAllVersions, readUnsavedTexts, rewriteVersions, saveVersion } from '#domains/site/store-text-versions'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { renderOrPreformat } from '#lib/markdown/preformatted'
@@ -35,7 +36,7 @@ export async function followBoardPrivacy(eventId: string): Promise<void> {
 }
 
 /** Removes the names that the board doesn't show from the actions in its notes, and in all their versions. Idempotent. */
-export async function removeOwnerNames(tx: Tx, eventId: string, change: Unnaming = {}): Promise<void> {
+export async function removeOwnerNames(tx: Tx, eventId: string, change: PendingChange = {}): Promise<void> {
   const notes = await lockAndReadNotes(tx, eventId)
   if (!notes) return
 
@@ -55,7 +56,8 @@ export async function removeErasedTexts(tx: Tx, eventId: string): Promise<void> 
   const notes = await lockAndReadNotes(tx, eventId)
   if (!notes) return
 
-  await rewriteVersions(tx, versionOwnerOf(eventId), await readGoneItemFilter(tx, eventId, notes.markdown, erased))
+  const sources = { saved: notes.markdown, versions: await readAllVersions(tx, eventId), erased }
+  await rewriteVersions(tx, versionOwnerOf(eventId), await readGoneItemFilter(tx, eventId, sources))
 }
 
 /**
@@ -67,10 +69,18 @@ export async function removeGoneItems(tx: Tx, eventId: string): Promise<string[]
   if (!notes) return []
 
   const board = await readBoardState(tx, eventId)
-  const items = itemsOf(board)
+  const items = soughtItemsOf(board)
   const before = withoutHiddenComments(notes)
-  // Readers get no words that an organizer hasn't seen.
-  const { markdown, gone, newIds } = followBoard(before, items, notes.visibility === 'draft')
+  // Readers get no new words that an organizer hasn't seen, and no hidden ones, whoever wrote those into the notes.
+  const isDraft = notes.visibility === 'draft'
+  const hidden = new Set(
+    board.stored.flatMap(({ text, isHidden }) => (isHidden && !isDraft ? wholeItemKeyOf(text) : [])),
+  )
+  const { markdown, gone, untakenIds } = followBoard(
+    before,
+    { items, isGoneWording: (key) => hidden.has(key) },
+    isDraft,
+  )
   if (markdown !== before) await replaceText(tx, eventId, notes, { markdown })
 
   // An editor may have added and mended an item without saving yet.
@@ -78,7 +88,7 @@ export async function removeGoneItems(tx: Tx, eventId: string): Promise<string[]
   const inEditors = board.withdrawn.length > 0 ? unsaved.flatMap((text) => findGoneLines(text, { items })) : []
   await addWithdrawnHashes(tx, eventId, wordsToHash(board, [...gone, ...inEditors], markdown))
 
-  await markItemsNew(tx, eventId, newIds)
+  await markItemsNew(tx, eventId, untakenIds)
   await store.settleTakenBackEntries(tx, eventId, board.entries, board.takenIds)
   return board.withdrawn.map(({ text }) => text)
 }
@@ -86,10 +96,11 @@ export async function removeGoneItems(tx: Tx, eventId: string): Promise<string[]
 /** The authors' and the editors' wordings of what has gone. One that the notes still have is someone else's. */
 function wordsToHash({ withdrawn }: BoardState, gone: readonly GoneLine[], markdown: string): WithdrawnWords[] {
   const kept = new Set(passagesOf(markdown.split('\n')).flatMap(({ readings }) => readings.map(wholeItemKeyOf)))
-  const ofEditors = gone.flatMap(({ written, words, items: [item] }) => {
+  const ofEditors = gone.flatMap(({ written, words, items }) => {
+    const itemId = items.find(({ id }) => id)?.id
     // What a moderator hid or removed can be restored.
-    const id = withdrawn.some((one) => one.id === item?.id) ? null : (item?.id ?? null)
-    return [written, words].map((text) => ({ id, text }))
+    const id = withdrawn.some((one) => one.id === itemId) ? null : itemId
+    return id === undefined ? [] : [written, words].map((text) => ({ id, text }))
   })
 
   return [...withdrawn.map(({ text }) => ({ id: null, text })), ...ofEditors]

@@ -1,6 +1,6 @@
 import { separateUnpublishable } from '#domains/notes/rules-unpublishable'
 import { lockNotes, readEventWithNotes } from '#domains/notes/store'
-import { readBoardTexts } from '#domains/notes/store-board-texts'
+import { readShownAndGoneTexts } from '#domains/notes/store-board-texts'
 import { listOfUnpublishable } from '#domains/notes/view'
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
@@ -26,7 +26,7 @@ export async function removeUnpublishableFromNotes(actor: Actor, eventId: string
     await removeGoneItems(tx, eventId)
     const notes = (await readEventWithNotes(tx, { id: eventId }))?.notes ?? meeting.value.notes
 
-    const secrets = { joinUrl: meeting.value.joinUrl, board: await readBoardTexts(tx, eventId) }
+    const secrets = { joinUrl: meeting.value.joinUrl, board: await readShownAndGoneTexts(tx, eventId) }
     const { rest, found } = separateUnpublishable({ ...notes, markdown: withoutHiddenComments(notes) }, secrets)
     if (listOfUnpublishable(found).length === 0) return ok(null)
 

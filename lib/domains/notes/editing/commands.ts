@@ -4,6 +4,7 @@ import { noSuchEvent } from '#domains/events/rules'
 import { lockEvent } from '#domains/events/store'
 import { saveBoardPrivacy } from '#domains/notes/board-privacy'
 import { scheduleThankYouEmails } from '#domains/notes/emails/commands'
+import { rememberOwnerNames } from '#domains/notes/owner-names'
 import { mayEditNotes, mayPublishNotes } from '#domains/notes/policy'
 import { checkMayEditNotes } from '#domains/notes/queries-edit-permission'
 import type { NotesInput } from '#domains/notes/schema'
@@ -23,7 +24,7 @@ import { editConflict, fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { regenerateDraft } from './commands-draft-from-board.ts'
 import { updateNotesWithHistory } from './commands-with-history.ts'
-import { checkNothingUnpublishable, withoutUnnamedOwners } from './queries-private-text.ts'
+import { checkNothingUnpublishable, withoutWhatBoardHides } from './queries-private-text.ts'
 import { readChoiceScope, recordTakingBack } from './readers-choice.ts'
 import {
   checkMayWriteNotes,
@@ -179,6 +180,8 @@ async function saveNotesWithIntent(
 
     // From here on, a text that is taken back on the board waits for this save, and then leaves the notes by itself.
     await store.lockNotes(tx, eventId)
+    if (input.board?.chathamHouse) await rememberOwnerNames(tx, eventId, input.board)
+
     const change = await prepareChange(tx, meeting.value, input, intent)
     if (!change.ok) return change
 
@@ -235,7 +238,7 @@ async function prepareChange(
   const { event, notes } = meeting
   const { becomes } = effects[intent]
   const input = await withoutSecretLinks(tx, typed)
-  const text = renderNotesMarkdown(await withoutUnnamedOwners(tx, event.id, input))
+  const text = renderNotesMarkdown(await withoutWhatBoardHides(tx, event.id, input))
   if (!text.ok) return text
 
   const fits = checkTextFitsReaders(text.value.markdown, notes.visibility, becomes)

@@ -1,11 +1,10 @@
-import { readNameFilter, rememberOwnerNames } from '#domains/notes/owner-names'
+import { readNameFilter } from '#domains/notes/owner-names'
 import { type NotesContent, separateUnpublishable } from '#domains/notes/rules-unpublishable'
 import type { NotesInput } from '#domains/notes/schema'
 import type { EventWithExistingNotes } from '#domains/notes/store'
-import { readBoardTexts } from '#domains/notes/store-board-texts'
-import { makeOlderTextFilter } from '#domains/notes/text/rules-gone-items'
+import { readShownAndGoneTexts } from '#domains/notes/store-board-texts'
+import { makeOlderTextFilter, type Version, withoutGoneAdditions } from '#domains/notes/text/rules-gone-items'
 import { listOfUnpublishable } from '#domains/notes/view'
-import { readAllVersions } from '#domains/site/store-text-versions'
 import type { Tx } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -14,29 +13,31 @@ import { invalidText } from './rules-saving.ts'
 // What a save of the notes may not store, and what their older texts may not show.
 
 /**
- * The text without the names that the board doesn't show, also if this save turns on the Chatham House Rule. The caller has
- * locked the notes.
+ * A typed text without the names that the board doesn't show, also if this save turns on the Chatham House Rule, and without
+ * the items that its form added and the board has lost since.
  */
-export async function withoutUnnamedOwners(tx: Tx, eventId: string, { markdown, board }: NotesInput): Promise<string> {
-  const change = { chathamHouse: board?.chathamHouse }
-  if (change.chathamHouse) await rememberOwnerNames(tx, eventId, change)
+export async function withoutWhatBoardHides(
+  tx: Tx,
+  eventId: string,
+  { markdown, board, addedTexts }: Pick<NotesInput, 'markdown' | 'board' | 'addedTexts'>,
+): Promise<string> {
+  const withoutNames = await readNameFilter(tx, eventId, { chathamHouse: board?.chathamHouse })
+  if (!addedTexts?.length) return withoutNames(markdown)
 
-  return (await readNameFilter(tx, eventId, change))(markdown)
+  return withoutGoneAdditions(withoutNames(markdown), await readShownAndGoneTexts(tx, eventId), addedTexts)
 }
 
-/**
- * Returns a function that takes what has gone from the board out of a version, or an editor's text.
- * @param erased - words that the board has just deleted, which a version may have only as an editor mended them
- */
+/** `erased` has words that the board has just deleted, which a version may have only as an editor mended them. */
+type Sources = { saved: string; versions: readonly Version[]; erased?: readonly string[] }
+
+/** Returns a function that takes what has gone from the board out of a text that came from these versions. */
 export async function readGoneItemFilter(
   tx: Tx,
   eventId: string,
-  saved: string,
-  erased: readonly string[] = [],
+  { saved, versions, erased = [] }: Sources,
 ): Promise<(markdown: string) => string> {
-  const board = await readBoardTexts(tx, eventId)
+  const board = await readShownAndGoneTexts(tx, eventId)
   const items = [...board.items, ...erased.map((text) => ({ id: null, text, isGone: true }))]
-  const versions = await readAllVersions(tx, eventId)
 
   return makeOlderTextFilter({ ...board, items }, saved, versions)
 }
@@ -50,7 +51,7 @@ export async function checkNothingUnpublishable(
 ): Promise<Result<null>> {
   if (notes.visibility === 'draft' && !getsNewReaders) return ok(null)
 
-  const secrets = { joinUrl, board: await readBoardTexts(tx, event.id) }
+  const secrets = { joinUrl, board: await readShownAndGoneTexts(tx, event.id) }
   const findIn = (one: NotesContent) => listOfUnpublishable(separateUnpublishable(one, secrets).found)
   const found = findIn(content)
   const known = found.length === 0 || getsNewReaders ? [] : findIn(notes)

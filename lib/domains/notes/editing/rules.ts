@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { addedIds, idList } from '#domains/notes/schema'
+import { addedIds, addedTexts, idList } from '#domains/notes/schema'
 import { id, optional, prose, revisionNumber } from '#lib/text/schemas'
 import { tField } from '#lib/translation/t'
 
@@ -26,5 +26,6 @@ export const autosaveBody = z.object({
   ...saveIds.shape,
   revision: revisionNumber,
   addedIds,
+  addedTexts,
 })
 export type AutosaveInput = z.output<typeof autosaveBody>

@@ -1,9 +1,8 @@
 import { wholeItemKeyOf } from '#lib/text/find-in-markdown'
-import { textMarkdown } from './rules.ts'
 import { isUntitled } from './rules-headings.ts'
 import { findItemLines, type ItemLine } from './rules-item-lines.ts'
 import { passagesOf } from './rules-passages.ts'
-import { hasWords, withoutPassages } from './rules-remove-items.ts'
+import { hasContent, withoutPassages } from './rules-remove-items.ts'
 
 // Decides which lines of the notes must go, because their items were hidden, withdrawn or rewritten on the board.
 
@@ -26,7 +25,7 @@ export type BoardTexts = {
 export type GoneLine = ItemLine<BoardText>
 
 /** A wording that is both gone and shown is shown. */
-const isGoneLine = ({ words, items }: GoneLine) => hasWords(words) && items.every(({ isGone }) => isGone)
+const isGoneLine = ({ words, items }: GoneLine) => hasContent(words) && items.every(({ isGone }) => isGone)
 
 const asGone = (text: string): BoardText => ({ id: null, text, isGone: true })
 
@@ -45,41 +44,12 @@ export function findGoneLines(markdown: string, board: BoardTexts): GoneLine[] {
   return findItemLines(lines, [...gone, ...board.items.filter(({ isGone }) => !isGone)]).filter(isGoneLine)
 }
 
-const idsIn = (lines: readonly GoneLine[]): string[] =>
-  lines.flatMap(({ items }) => items.flatMap(({ id }) => id ?? []))
+/** Removes the lines of those texts that an editor added from the board, and that have gone from it since. */
+export function withoutGoneAdditions(markdown: string, board: BoardTexts, added: readonly string[]): string {
+  const gone = added.filter((text) => board.isGoneWording?.(wholeItemKeyOf(text))).map(asGone)
+  const shown = board.items.filter(({ isGone }) => !isGone)
 
-/** `newIds` are the items that the notes no longer count as taken: their lines have gone, or are now someone else's. */
-export type FollowedBoard = { markdown: string; gone: GoneLine[]; newIds: string[] }
-
-/** Removes the lines of gone items. With `mayRewrite`, those that their authors rewrote get the new words instead. */
-export function followBoard(markdown: string, items: readonly BoardText[], mayRewrite: boolean): FollowedBoard {
-  const gone = findGoneLines(markdown, { items })
-
-  // If the new words were there before, that line isn't their author's to take back.
-  const rewritten = items.map((item) => (item.newText ? { ...item, text: item.newText, isGone: false } : item))
-  const others = findItemLines(withoutPassages(markdown, gone).split('\n'), rewritten)
-  const doubledIds = idsIn(others).filter((id) => items.some((item) => item.id === id && item.newText))
-
-  const lines = markdown.split('\n')
-  const rewrites = gone.filter((line) => {
-    const item = line.items.find(({ id, newText }) => newText && !doubledIds.includes(id ?? ''))
-    if (!mayRewrite || !item?.newText || line.isMergedTitle) return false
-
-    lines[line.at] = withNewWords(lines[line.at] ?? '', line, item.newText)
-    return true
-  })
-
-  const hadLine = findItemLines(markdown.split('\n'), items).flatMap((line) => line.items)
-  const leftIds = hadLine.flatMap(({ id, isGone }) => (isGone && id && !idsIn(rewrites).includes(id) ? id : []))
-  const removed = gone.filter((line) => !rewrites.includes(line))
-
-  return { markdown: withoutPassages(lines.join('\n'), removed), gone, newIds: [...leftIds, ...doubledIds] }
-}
-
-/** Keeps the line's marker, label, owner and date. */
-function withNewWords(line: string, { written, words }: GoneLine, text: string): string {
-  const from = line.lastIndexOf(written) + written.indexOf(words)
-  return line.slice(0, from) + textMarkdown(text) + line.slice(from + words.length)
+  return withoutPassages(markdown, findGoneLines(markdown, { items: [...gone, ...shown] }))
 }
 
 /** `fromBoard` marks a draft that the board wrote. */

@@ -31,13 +31,18 @@ export function findItemLines<Item extends { text: string }>(
     }
 
   const unmatched = [...wordings.values()].filter((wording) => !matched.has(wording))
-  const candidates = passages
-    .filter((passage) => !found.has(passage))
-    .flatMap((passage) => [...passage.readings, ...passage.looseReadings].map((words) => ({ passage, words })))
+  const candidates = passages.filter((passage) => !found.has(passage)).flatMap(candidatesOf)
   for (const { original, edited } of similarPairsOf(unmatched, candidates))
-    if (!matched.has(original) && !found.has(edited.passage)) match(edited.passage, edited.words, original)
+    if (!matched.has(original) && !found.has(edited.passage)) match(edited.passage, edited.reading, original)
 
   return passages.flatMap((passage) => found.get(passage) ?? [])
+}
+
+/** An editor may have linked some words, so each reading also counts without the addresses of its links. */
+function candidatesOf(passage: Passage): { passage: Passage; reading: string; words: string }[] {
+  return [...passage.readings, ...passage.looseReadings].flatMap((reading) =>
+    [...new Set([reading, reading.replace(/\]\([^\s)]+\)/g, ']')])].map((words) => ({ passage, reading, words })),
+  )
 }
 
 type Wording<Item> = { words: string; items: Item[] }

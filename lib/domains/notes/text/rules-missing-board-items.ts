@@ -6,7 +6,7 @@ import {
   lineMarkdown,
   splitByReached,
 } from './rules.ts'
-import { type BoardInNotes, findBoardInNotes } from './rules-find-in-notes.ts'
+import { type BoardInNotes, type FoundTopic, findBoardInNotes } from './rules-find-in-notes.ts'
 import { draftHeadingOf } from './rules-headings.ts'
 import { findTopLevelSection, hasHeading, sectionsIn } from './rules-sections.ts'
 
@@ -89,19 +89,23 @@ function withBoardLine(lines: string[], line: DraftLine): string[] {
   return insertBlock(lines, own.to, `${heading}\n\n${lineMarkdown(line)}`)
 }
 
-function withItemsOfTopic(
-  lines: string[],
-  topic: DraftTopic,
-  added: readonly DraftLine[],
-  board: BoardNotes,
-): string[] {
-  const place = findBoardInNotes(lines, board).placeOf(topic)
-  if (!place) return withNewTopic(lines, topic, added.reduce(withBoardLine, linesOfTopic(topic)).join('\n'))
+/** What is added to one topic. `place` is missing if the notes lack that topic. */
+type Addition = { topic: DraftTopic; added: DraftLine[]; place: FoundTopic | undefined }
 
-  const { from, to, isUntitled } = place
-  const own = lines.slice(from, to)
-  const titled = isUntitled && !topic.hasNoTitle ? own.toSpliced(0, 1, ...linesOfTopic(topic)) : own
-  return lines.toSpliced(from, to - from, ...added.reduce(withBoardLine, titled))
+/** Works from the end, so that only the ends of enclosing places move. */
+function withAdditionsInPlace(before: readonly string[], additions: readonly Addition[]): string[] {
+  const placed = additions.flatMap(({ place, ...rest }) => (place ? { ...rest, ...place } : []))
+  const lines = [...before]
+
+  for (const { topic, added, from, to, isUntitled } of placed.sort((a, b) => b.from - a.from)) {
+    const own = lines.slice(from, to)
+    const titled = isUntitled && !topic.hasNoTitle ? own.toSpliced(0, 1, ...linesOfTopic(topic)) : own
+    const filled = added.reduce(withBoardLine, titled)
+
+    lines.splice(from, own.length, ...filled)
+    for (const outer of placed) if (outer.to >= to) outer.to += filled.length - own.length
+  }
+  return lines
 }
 
 function withTakeaway(lines: string[], line: DraftLine): string[] {
@@ -116,10 +120,15 @@ function withTakeaway(lines: string[], line: DraftLine): string[] {
 
 /** Inserts missing board items into the notes where a generated draft has them, adding their topics if needed. */
 export function withMissingItems(markdown: string, items: readonly MissingItem[]): string {
-  let lines = markdown.trim() === '' ? [] : markdown.split('\n')
-  for (const [topic, board] of new Map(items.map((item) => [item.topic, item.board]))) {
-    const added = items.filter((item) => item.topic === topic).flatMap(({ line }) => line ?? [])
-    lines = topic ? withItemsOfTopic(lines, topic, added, board) : added.reduce(withTakeaway, lines)
-  }
-  return lines.join('\n')
+  const find = makeBoardFinder(markdown)
+  const linesOf = (topic: DraftTopic | null) => items.flatMap((item) => (item.topic === topic && item.line) || [])
+  const additions = [...new Map(items.map((item) => [item.topic, item]))].flatMap(([topic, item]) =>
+    topic ? { topic, added: linesOf(topic), place: find(item).placeOf(topic) } : [],
+  )
+
+  let lines = withAdditionsInPlace(markdown.trim() === '' ? [] : markdown.split('\n'), additions)
+  for (const { topic, added, place } of additions)
+    if (!place) lines = withNewTopic(lines, topic, added.reduce(withBoardLine, linesOfTopic(topic)).join('\n'))
+
+  return linesOf(null).reduce(withTakeaway, lines).join('\n')
 }

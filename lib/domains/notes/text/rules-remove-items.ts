@@ -7,7 +7,7 @@ import { factsLineOf, isStandardSection, type Section, sectionsIn } from './rule
 /** A line of the notes. Null once it is removed. */
 type Line = string | null
 
-export const hasWords = (line: Line): boolean => /[^\s\p{P}`|>~=]/u.test(line ?? '')
+export const hasContent = (line: Line): boolean => /[^\s\p{P}`|>~=]/u.test(line ?? '')
 const isQuote = (line = '') => /^\s*>/.test(line)
 const indentOf = (line: string) => line.search(/\S|$/)
 
@@ -65,7 +65,7 @@ class ItemRemover {
   }
 
   #isEmpty(from: number, to: number): boolean {
-    return !this.#lines.slice(from, to).some(hasWords)
+    return !this.#lines.slice(from, to).some(hasContent)
   }
 
   #removeQuoteIfEmpty(at: number): void {

@@ -11,15 +11,25 @@ const mayHaveTypo = /^\p{L}{3,30}$/u
 const tokensOf = (text: string): string[] =>
   normalizeForMatching(text.normalize('NFD').replace(/['’]|[\u0300-\u036f]/g, '')).match(/[\p{L}\p{M}\p{N}]+/gu) ?? []
 
+const withoutOneLetter = (word: string) => [...word].map((_, at, letters) => letters.toSpliced(at, 1).join(''))
+
+/** Two neighbors can be one word in the other text: "a lot" and "alot", or "I am" and "im". */
+function formsOfPair(first: string | undefined, second: string | undefined): string[] {
+  if (!first || !second || !/^\p{sc=Latin}+$/u.test(first + second)) return []
+
+  return (first + second).length <= 3 ? [first + second, ...withoutOneLetter(first + second)] : [first + second]
+}
+
 /** A web address is one word, since two addresses of one site share most of their parts. */
 function wordsOf(text: string): Word[] {
-  const spellings = text.split(address).flatMap((part, at) => (at % 2 ? `/${tokensOf(part).join('')}` : tokensOf(part)))
+  const all = text.split(address).flatMap((part, at) => (at % 2 ? `/${tokensOf(part).join('')}` : tokensOf(part)))
 
-  return [...new Set(spellings)].map((word) => {
-    const letters = [...word]
-    const shortened = mayHaveTypo.test(word) ? letters.map((_, at) => letters.toSpliced(at, 1).join('')) : []
-    return { size: letters.length, forms: [...new Set([word, ...shortened])] }
+  const words = all.map((word, at) => {
+    const pairs = [...formsOfPair(all[at - 1], word), ...formsOfPair(word, all[at + 1])]
+    const forms = new Set([word, ...(mayHaveTypo.test(word) ? withoutOneLetter(word) : []), ...pairs])
+    return { size: [...word].length, forms: [...forms] }
   })
+  return words.filter((_, at) => all.indexOf(all[at] ?? '') === at)
 }
 
 const sizeOf = (words: Iterable<Word>): number => [...words].reduce((sum, { size }) => sum + size, 0)
