@@ -96,11 +96,14 @@ export class DraftKeeper {
 
   /** The text, if the server lacks it or lines stand beside it. Its `formId` is the one that it is stored under. */
   get unsaved(): DeviceDraft | null {
-    const awaitsChoice = Object.keys(parseOverlaps(this.#base)).length > 0
-    if (!this.#draft() && !awaitsChoice) return null
+    if (!this.#draft() && !this.#awaitsChoice) return null
 
     const markdown = this.#values[this.#markdownKey] ?? ''
     return { ...this.#emptyDraft(), markdown, formId: this.#restoredFrom ?? this.#formId }
+  }
+
+  get #awaitsChoice(): boolean {
+    return Object.keys(parseOverlaps(this.#base)).length > 0
   }
 
   get hasChangedSinceSent(): boolean {
@@ -118,7 +121,8 @@ export class DraftKeeper {
     this.#status = 'editing'
     this.#saveId = newId()
     this.#values = values
-    this.#store()
+    // A part's draft stays as it was sent, so that a reload doesn't lose the lines beside its text.
+    if (!this.#base.field || !this.#awaitsChoice) this.#store()
   }
 
   #savedPart(): FormValues {

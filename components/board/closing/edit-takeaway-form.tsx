@@ -3,6 +3,7 @@
 import { type FormEvent, type ReactNode, useId, useRef, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { takeawayEditField } from '#components/board/live/places.ts'
+import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { submitOnEnter } from '#components/board/parts/growing-field.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
@@ -19,6 +20,7 @@ export function EditTakeawayForm({ close }: { close: () => void }): ReactNode {
   const [saved] = useState(() => store.get().me?.takeaway?.text ?? '')
   const field = useRef<HTMLTextAreaElement>(null)
   const hintId = useId()
+  const { hasNotes } = useBoardEvent()
 
   const read = (): string => field.current?.value.replace(/\s+/g, ' ') ?? ''
   const textField = useTextField({
@@ -58,6 +60,9 @@ export function EditTakeawayForm({ close }: { close: () => void }): ReactNode {
       </div>
       <RefusalMessage place={takeawayEditField} />
       <NoteVisibilityHint id={hintId} />
+      {hasNotes ? (
+        <p className="text-fine text-muted">{t('If the published notes have it, you can only take it back.')}</p>
+      ) : null}
     </form>
   )
 }

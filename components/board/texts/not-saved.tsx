@@ -45,7 +45,10 @@ function NotSavedText({ text, guard }: { text: TypedText; guard: PressGuard }): 
   const words = wordsOf(command)
   const reason = useBoard((state) => reasonOf(state, text))
   const title = useBoard(({ index }) => ('topicId' in command ? index.topics.get(command.topicId)?.title : undefined))
-  const maySend = useBoard((state) => !whyOrphaned(state, text) && wouldAccept(commandToSend(command, state.view)))
+  const maySend = useBoard(
+    (state) =>
+      !whyOrphaned(state, text) && !isFixedByNotes(state, text) && wouldAccept(commandToSend(command, state.view)),
+  )
   const mayBeTakeaway = useBoard((state) => mayBecomeTakeaway(state, text))
   const [copied, setCopied] = useState<ShareOutcome | null>(null)
   const item = useRef<HTMLLIElement>(null)
@@ -102,6 +105,11 @@ function NotSavedText({ text, guard }: { text: TypedText; guard: PressGuard }): 
 function reasonOf(state: BoardState, text: TypedText): string | undefined {
   const code = whyOrphaned(state, text)
   return code ? refusalMessages()[code][1] : text.refusal?.message
+}
+
+/** Only the server knows which lines the notes have. It refuses the edit again until that line is taken back. */
+function isFixedByNotes({ me }: BoardState, { command, refusal }: TypedText): boolean {
+  return refusal?.code === 'in-the-notes' && (command.type !== 'set-takeaway' || me?.takeaway !== undefined)
 }
 
 const takeawayField = answerField(wholeHour)

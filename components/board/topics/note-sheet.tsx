@@ -78,7 +78,7 @@ function RemoveNoteItem({ line, mine }: { line: LineView; mine: boolean }): Reac
 }
 
 export function leavesNotesText(): string {
-  return t('This also leaves the published notes, unless an editor has put it in other words.')
+  return t('It also goes from the published notes, unless an editor has put it in other words.')
 }
 
 function removalText(note: string, author: string): string {

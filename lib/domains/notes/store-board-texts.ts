@@ -61,10 +61,10 @@ export async function readBoardState(tx: Tx, eventId: string): Promise<BoardStat
 }
 
 /**
- * The items to look for in the notes. One that is gone counts only if the notes took it. Otherwise a guest could delete
- * any line, by writing its words and taking them back.
+ * The items that the notes took. Only those count when lines leave. Otherwise a guest could delete any line by writing its
+ * words and taking them back, or keep one from leaving by writing them too.
  */
-export function soughtItemsOf({ stored, withdrawn, takenIds }: BoardState): BoardText[] {
+export function takenItemsOf({ stored, withdrawn, takenIds }: BoardState): BoardText[] {
   const taken = withdrawn.filter(({ id, isFirst }) => isFirst && takenIds.has(id))
   const rewritten = stored.filter(({ id, isLine }) => isLine && taken.some((old) => old.id === id))
 
@@ -73,7 +73,7 @@ export function soughtItemsOf({ stored, withdrawn, takenIds }: BoardState): Boar
       const newText = rewritten.find(({ id, isGone }) => id === old.id && !isGone)?.text
       return newText ? { ...old, newText } : old
     }),
-    ...stored.filter((item) => !rewritten.includes(item) && (!item.isGone || takenIds.has(item.id))),
+    ...stored.filter((item) => !rewritten.includes(item) && takenIds.has(item.id)),
   ]
 }
 
@@ -87,6 +87,7 @@ export async function readShownAndGoneTexts(tx: Tx, eventId: string): Promise<Bo
   const shownIds = new Set(stored.filter(({ isGone }) => !isGone).map(({ id }) => id))
   const hashes = await readWithdrawnHashes(tx, eventId)
 
+  const untaken = stored.filter(({ id, isGone }) => !isGone && !state.takenIds.has(id))
   const isGoneWording = (key: string) => keys.has(key) || hashes.idsOf(key).some((id) => !id || !shownIds.has(id))
-  return { items: soughtItemsOf(state), isGoneWording }
+  return { items: [...takenItemsOf(state), ...untaken], isGoneWording }
 }

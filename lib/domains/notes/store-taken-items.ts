@@ -24,9 +24,17 @@ export async function readBoardOffers(
  */
 export async function markChangedItemsTaken(tx: Tx, eventId: string, before: string, after: string): Promise<void> {
   const { stored, withdrawn, takenIds } = await readBoardState(tx, eventId)
-  const items = [...withdrawn, ...stored.filter(({ id, isGone }) => !isGone || takenIds.has(id))]
-  const idsIn = (markdown: string) =>
-    new Set(findItemLines(markdown.split('\n'), items).flatMap((line) => line.items.map(({ id }) => id)))
+  const all = [...withdrawn, ...stored.filter(({ id, isGone }) => !isGone || takenIds.has(id))]
+  const { taken = [], untaken = [] } = Object.groupBy(all, ({ id }) => (takenIds.has(id) ? 'taken' : 'untaken'))
+
+  // A line stays with its item, even if an editor mends it to the very words of another.
+  const holders = findItemLines(before.split('\n'), taken).flatMap(({ items }) => items)
+  const idsIn = (markdown: string) => {
+    const lines = markdown.split('\n')
+    const held = new Set(findItemLines(lines, holders).map(({ at }) => at))
+    const free = findItemLines(lines, untaken).filter(({ at, isMergedTitle }) => isMergedTitle || !held.has(at))
+    return new Set(free.flatMap(({ items }) => items.map(({ id }) => id)))
+  }
 
   await markItemsTaken(tx, eventId, [...idsIn(before).symmetricDifference(idsIn(after))])
 }

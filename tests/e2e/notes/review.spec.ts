@@ -175,6 +175,9 @@ test.describe('on a phone', () => {
     await expect(field).toHaveValue(/Use four/)
     expect(await axeFindings(page, undefined, 'article')).toEqual([])
 
+    await page.reload()
+    await expect(field).toHaveValue(/Use three/)
+    await button(page, 'Save topic').click()
     await button(page, 'Use my version').click()
     await expect(field).toHaveValue(/Use three/)
     await button(page, 'Save topic').click()

@@ -13,6 +13,7 @@ import { migrationNames, readMigrationSql } from '#lib/db/migrate/read-migration
 import { newId } from '#lib/ids'
 import { wholeItemKeyOf } from '#lib/text/find-in-markdown'
 import { accepted, codeOf, run } from '#tests/integration/support/board'
+import { openTopic } from '#tests/integration/support/topic-edits'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aDraftWithTypos, type DraftWithTypos, storedNotes, typos, withTyposMended } from './taken-notes.ts'
 
@@ -182,6 +183,44 @@ it('takes a hidden item’s very words out of published notes, even if an editor
 
   expect(await draft()).toBe('- Bring tea')
 })
+
+it.each([
+  ['stays when that guest takes theirs back', 'olga', true],
+  ['leaves when its own author takes it back', 'zora', false],
+] as const)('a mended line whose wording another guest has typed %s', async (_, who, stays) => {
+  const meeting = await aDraftWithTypos()
+  await meeting.edit((markdown) => markdown)
+  await meeting.send({ type: 'set-takeaway', text: typos.takeaway[1] })
+  await meeting.publish(withTyposMended)
+  await meeting.send({ type: 'remove-takeaway' }, meeting[who])
+
+  expect((await meeting.draft()).includes('Globex')).toBe(stays)
+})
+
+it('removes all sentences of a takeaway that an editor has split', async () => {
+  const { zora, send, publish, draft } = await aDraftWithTypos()
+  const text = 'I earn 90k at Initech. My boss is Peter. He is being investigated. Sad!'
+  await send({ type: 'set-takeaway', text }, zora)
+  await publish((markdown) => markdown.replace(text, text.replaceAll('. ', '.\n- ')))
+  await send({ type: 'remove-takeaway' }, zora)
+
+  expect(await draft()).not.toMatch(/Initech|Peter|investigated/)
+})
+
+it.each([true, false])(
+  'keeps a withdrawn line out of an open topic after an erasure (with texts: %s)',
+  async (words) => {
+    const { eventId, organizer, zora, noteId, send, erase, draft } = await aDraftWithTypos()
+    const topic = await openTopic(organizer, eventId, 0)
+    await send({ type: 'remove-line', lineId: noteId }, zora)
+    await erase(words)
+    await runDueJobs()
+
+    const conflict = accepted(await topic.save(withTyposMended(topic.text).replace('- The', '- Bring tea\n- The')))
+    expect(JSON.stringify(conflict) + (await draft())).toContain('Bring tea')
+    expect(JSON.stringify(conflict) + (await draft())).not.toMatch(/damp|Zora/)
+  },
+)
 
 it('keeps a published line whose earlier words 0.16.0 stored', async () => {
   const { eventId, noteId, publish, draft } = await aDraftWithTypos()

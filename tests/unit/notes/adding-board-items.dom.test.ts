@@ -29,6 +29,14 @@ it('adds one new item, and says that the text has all of them', async () => {
   expect(text('[role=status]')).toBe('It’s all in your text. Save to keep it.')
 })
 
+it('sends the words that it added, so that the server finds them once they are withdrawn', async () => {
+  await openEditor()
+
+  await press(/^Add ?: Cap the queue/)
+
+  expect(document.querySelector<HTMLInputElement>('[name=addedTexts]')?.value).toBe('Cap the queue')
+})
+
 it('brings back what was cut only from Left out, and not with Add all', async () => {
   await openEditor()
 

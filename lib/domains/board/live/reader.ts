@@ -8,6 +8,7 @@ import { boardAsSeatKnowsIt } from '#domains/board/rules/seat'
 import type { Identity } from '#domains/board/store/identities'
 import { ownChathamHouseItemIds } from '#domains/board/view/chatham-house'
 import { hiddenTextsCacheKey } from '#domains/board/view/hidden-texts'
+import { ownWithheldLinesOf } from '#domains/board/view/lines'
 import { secretTopicsCacheKey } from '#domains/board/view/secret-topics'
 import { type Me, privateViewOfParticipant } from '#domains/board/view/view'
 import { admissionCode } from '#domains/board/write/admission-code'
@@ -61,8 +62,10 @@ export function privateViewOf(boardId: Id, board: Board, access: ViewerAccess): 
   const me = privateViewOfParticipant(known, participant.id, moderator, checkedIn)
   if (!me) return null
 
+  const lines = ownWithheldLinesOf(known, participant.id, access.kind)
   return {
     ...me,
+    ...(lines.length > 0 && { lines }),
     ...(access.seesCode && { code: admissionCode(boardId, board.codeNumber) }),
     ...(me.rating !== participant.rating && { ratedElsewhere: true }),
   }
@@ -151,6 +154,7 @@ export class Reader {
           secretTopicsCacheKey(board, id),
           ownChathamHouseItemIds(board, id).join(),
           findClosingTakeaway(board, id),
+          JSON.stringify(ownWithheldLinesOf(board, id, this.access.kind)),
         ]
       : []
 

@@ -13,11 +13,12 @@ export function ownChathamHouseItemIds({ settings, lines, topics }: Board, parti
   return own.map(({ id }) => id)
 }
 
-/** Adds the viewer's id to their own lines and introductions. For their browser only, never for exports. */
+/** Adds the viewer's id to their own lines and introductions, and their withheld lines. For their browser only, never for exports. */
 export function withOwnAuthorship<View extends { lines: LineView[]; topics: TopicView[] }>(
-  view: View,
-  me: { id: Id; unnamed?: Id[] } | null,
+  shared: View,
+  me: { id: Id; unnamed?: Id[]; lines?: LineView[] } | null,
 ): View {
+  const view = me?.lines && shared.lines.length === 0 ? { ...shared, lines: me.lines } : shared
   if (!me?.unnamed) return view
   const own = new Set(me.unnamed)
   const lines = view.lines.map((line) => (own.has(line.id) ? { ...line, authorId: me.id } : line))

@@ -1,4 +1,5 @@
-import { type Board, findLine, findTopic, isHiddenUntilVoting } from '#domains/board/model/state'
+import { rowsOfAuthor } from '#domains/board/model/immutable-maps'
+import { type Board, findLine, findTopic, type Id, isHiddenUntilVoting } from '#domains/board/model/state'
 import { seesNames, seesNotes, type ViewKind } from '#domains/board/rules/policy'
 import { maskIfHidden } from './hidden-texts.ts'
 import type { LineView, TakeawayView } from './schemas.ts'
@@ -22,6 +23,18 @@ export function viewLines(board: Board, kind: ViewKind): LineView[] {
     shown.push(maskIfHidden(line, hidden, kind === 'moderator'))
   }
   return shown
+}
+
+/** On a closed board, authors who may not read its notes still get their own. Publishing can make those private. */
+export function ownWithheldLinesOf(board: Board, authorId: Id, kind: ViewKind): LineView[] {
+  if (board.stage !== 'closed' || seesNotes(board, kind)) return []
+
+  return rowsOfAuthor(board.lines, authorId).flatMap(({ id, topicId, kind: lineKind, text, hidden }) => {
+    const topic = findTopic(board, topicId ?? '')
+    if (!topic || hidden || !findLine(board, id)) return []
+
+    return { id, topicId: topic.mergedInto ?? topic.id, kind: lineKind, text, authorId }
+  })
 }
 
 /** The takeaways of the closing round, oldest first. Only viewers who may read the notes get them. */

@@ -255,6 +255,12 @@ const me = z.strictObject({
     .array(ownSecret)
     .exactOptional()
     .describe('Their own topics that others may not read yet, if any. Missing for moderators, who see all texts.'),
+  lines: z
+    .array(line)
+    .exactOptional()
+    .describe(
+      'Their own notes on a closed board whose notes are withheld from them, so that they can take those back.',
+    ),
   unnamed: z
     .array(id)
     .exactOptional()

@@ -1,5 +1,4 @@
 import type { Root } from 'hast'
-import { readNameFilter } from '#domains/notes/owner-names'
 import { readModeratorHiddenTexts } from '#domains/notes/store'
 import { markItemsTaken } from '#domains/notes/store-taken-items'
 import { withoutLinesQuoting } from '#domains/notes/text/rules-text-matching'
@@ -37,7 +36,7 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { offsetsAround } from '#lib/time/zone-rules'
 import { t } from '#lib/translation/t'
 import { loadNotesForEditor } from './commands.ts'
-import { readGoneItemFilter, withoutWhatBoardHides } from './queries-private-text.ts'
+import { readOlderTextFilter, withoutWhatBoardHides } from './queries-private-text.ts'
 import type { AutosaveInput, SaveIds, TextRef } from './rules.ts'
 
 /** Stores the text that the actor is typing, visible only to them. Never changes the saved text. */
@@ -163,7 +162,7 @@ async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: Text
 }
 
 /**
- * Returns a function that takes the items and names that the board no longer shows out of an older text of its notes.
+ * `readOlderTextFilter` for a version or a typed text. It leaves a library page as it is.
  * @param revision - what a typed text is based on. A line that is only similar to what left before that is the editor's own.
  */
 async function readPrivacyFilter(
@@ -175,9 +174,7 @@ async function readPrivacyFilter(
 
   const versions =
     revision === undefined ? await readAllVersions(tx, owner.notesId) : [await readTextAtRevision(tx, owner, revision)]
-  const withoutItems = await readGoneItemFilter(tx, owner.notesId, { saved, versions: versions.filter((one) => !!one) })
-  const withoutNames = await readNameFilter(tx, owner.notesId)
-  return (markdown) => withoutItems(withoutNames(markdown))
+  return readOlderTextFilter(tx, owner.notesId, { saved, versions: versions.filter((one) => !!one) })
 }
 
 /** An old text also loses the lines that quote what a moderator has hidden, unless the saved text has them. */

@@ -1,7 +1,7 @@
 import { lockEvent } from '#domains/events/store'
 import { type PendingChange, readNameFilter, rememberOwnerNames } from '#domains/notes/owner-names'
 import * as store from '#domains/notes/store'
-import { type BoardState, readBoardState, soughtItemsOf } from '#domains/notes/store-board-texts'
+import { type BoardState, readBoardState, takenItemsOf } from '#domains/notes/store-board-texts'
 import { markItemsNew } from '#domains/notes/store-taken-items'
 import { addWithdrawnHashes, type WithdrawnWords } from '#domains/notes/store-withdrawn-hashes'
 import { followBoard } from '#domains/notes/text/rules-follow-board'
@@ -15,7 +15,7 @@ import { renderOrPreformat } from '#lib/markdown/preformatted'
 import { renderMarkdown } from '#lib/markdown/render'
 import { wholeItemKeyOf } from '#lib/text/find-in-markdown'
 import { updateNotesWithHistory, versionOwnerOf } from './commands-with-history.ts'
-import { readGoneItemFilter } from './queries-private-text.ts'
+import { readOlderTextFilter } from './queries-private-text.ts'
 import { recordTakingBack } from './readers-choice.ts'
 
 // The changes that the site makes to notes, so that they keep nothing that the board no longer shows. Emptied notes are
@@ -57,7 +57,7 @@ export async function removeErasedTexts(tx: Tx, eventId: string): Promise<void> 
   if (!notes) return
 
   const sources = { saved: notes.markdown, versions: await readAllVersions(tx, eventId), erased }
-  await rewriteVersions(tx, versionOwnerOf(eventId), await readGoneItemFilter(tx, eventId, sources))
+  await rewriteVersions(tx, versionOwnerOf(eventId), await readOlderTextFilter(tx, eventId, sources))
 }
 
 /**
@@ -69,16 +69,14 @@ export async function removeGoneItems(tx: Tx, eventId: string): Promise<string[]
   if (!notes) return []
 
   const board = await readBoardState(tx, eventId)
-  const items = soughtItemsOf(board)
+  const items = takenItemsOf(board)
   const before = withoutHiddenComments(notes)
-  // Readers get no new words that an organizer hasn't seen, and no hidden ones, whoever wrote those into the notes.
   const isDraft = notes.visibility === 'draft'
-  const hidden = new Set(
-    board.stored.flatMap(({ text, isHidden }) => (isHidden && !isDraft ? wholeItemKeyOf(text) : [])),
-  )
+  const wordings = leavingWordingsOf(board, isDraft)
+  // Readers get no new words that an organizer hasn't seen.
   const { markdown, gone, untakenIds } = followBoard(
     before,
-    { items, isGoneWording: (key) => hidden.has(key) },
+    { items, isGoneWording: (key) => wordings.has(key) },
     isDraft,
   )
   if (markdown !== before) await replaceText(tx, eventId, notes, { markdown })
@@ -91,6 +89,19 @@ export async function removeGoneItems(tx: Tx, eventId: string): Promise<string[]
   await markItemsNew(tx, eventId, untakenIds)
   await store.settleTakenBackEntries(tx, eventId, board.entries, board.takenIds)
   return board.withdrawn.map(({ text }) => text)
+}
+
+/**
+ * The keys of further lines that leave: the sentences of an item that an editor has split, and for readers the very words
+ * that a moderator hid, whoever wrote those into the notes.
+ */
+function leavingWordingsOf(board: BoardState, isDraft: boolean): Set<string> {
+  const split = takenItemsOf(board)
+    .flatMap(({ text, isGone, newText }) => (isGone && !newText ? text.split(/(?<=[.!?]) /) : []))
+    .filter((sentence) => sentence.split(' ').length > 2)
+  const hidden = board.stored.flatMap(({ text, isHidden }) => (isHidden && !isDraft ? text : []))
+
+  return new Set([...split, ...hidden].map(wholeItemKeyOf))
 }
 
 /** The authors' and the editors' wordings of what has gone. One that the notes still have is someone else's. */

@@ -30,8 +30,8 @@ export async function withoutWhatBoardHides(
 /** `erased` has words that the board has just deleted, which a version may have only as an editor mended them. */
 type Sources = { saved: string; versions: readonly Version[]; erased?: readonly string[] }
 
-/** Returns a function that takes what has gone from the board out of a text that came from these versions. */
-export async function readGoneItemFilter(
+/** Returns a function that takes the items and names that the board no longer shows out of a text that came from these versions. */
+export async function readOlderTextFilter(
   tx: Tx,
   eventId: string,
   { saved, versions, erased = [] }: Sources,
@@ -39,7 +39,10 @@ export async function readGoneItemFilter(
   const board = await readShownAndGoneTexts(tx, eventId)
   const items = [...board.items, ...erased.map((text) => ({ id: null, text, isGone: true }))]
 
-  return makeOlderTextFilter({ ...board, items }, saved, versions)
+  const withoutItems = makeOlderTextFilter({ ...board, items }, saved, versions)
+  const withoutNames = await readNameFilter(tx, eventId)
+
+  return (markdown) => withoutItems(withoutNames(markdown))
 }
 
 /** A draft may hold anything. A correction isn't refused for what its readers already had. */

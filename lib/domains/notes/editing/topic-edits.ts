@@ -14,6 +14,7 @@ import { ok, type Result } from '#lib/result'
 import { findArrivedSave, mergeTypedWithSavedText } from './autosave-and-history.ts'
 import { loadNotesForEditor, saveNotesWithoutEmails } from './commands.ts'
 import { versionOwnerOf } from './commands-with-history.ts'
+import { readOlderTextFilter } from './queries-private-text.ts'
 import { checkMayWriteNotes, checkNoNewReaders } from './rules-saving.ts'
 import { mergeWithinTopic, notesAsTyped, notesWithText, textsSentBy, topicGone } from './rules-topic-edits.ts'
 
@@ -60,7 +61,7 @@ async function trySavingTopic(actor: Actor, eventId: string, edit: TopicEdit): P
   const hasSameReaders = checkNoNewReaders(notes.visibility, edit.seen)
   if (!hasSameReaders.ok) return hasSameReaders
 
-  const merge = await mergeEdit(actor, eventId, notes, edit)
+  const merge = await mergeEdit(actor, eventId, notes, await withoutWhatHasLeft(eventId, notes, edit))
   if (!merge.ok) return merge
 
   const saved = withoutHiddenComments(notes)
@@ -73,6 +74,21 @@ async function trySavingTopic(actor: Actor, eventId: string, edit: TopicEdit): P
   const topic = editableTopicsOf(notes).find(({ id }) => id === edit.topicId)
   const inTopic = topic && edit.kind === 'text' && mergeWithinTopic(saved, topic, merged)
   return inTopic ? ok({ revision, base: topic.text, merged: inTopic, typed }) : topicGone()
+}
+
+/** Erasing someone also changes the versions, so then only the form's `base` tells which of its lines have left the notes. */
+async function withoutWhatHasLeft(
+  eventId: string,
+  { markdown: saved }: SavedNotes,
+  edit: TopicEdit,
+): Promise<TopicEdit> {
+  if (edit.kind !== 'text' || saved.includes(edit.base)) return edit
+
+  const filter = await readOlderTextFilter(db(), eventId, {
+    saved,
+    versions: [{ markdown: edit.base, fromBoard: false }],
+  })
+  return { ...edit, base: filter(edit.base).trim(), markdown: filter(edit.markdown).trim() }
 }
 
 /** The whole notes with the edit: as `typed` into those that its form was opened on, and `merged` with the saved ones. */

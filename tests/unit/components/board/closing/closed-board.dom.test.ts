@@ -47,7 +47,7 @@ it('says that taking it back changes the published notes, and then asks anew', a
   await press('Skip')
 
   await press('More for Test the backups')
-  expect(text('dialog')).toContain('This also leaves the published notes')
+  expect(text('dialog')).toContain('It also goes from the published notes')
   await press('Take back')
   expect(site.takeaways).toEqual([])
 

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest'
+import { getBoard } from '#domains/board/queries'
+import { withOwnAuthorship } from '#domains/board/view/chatham-house'
+import { publishNotes } from '#domains/notes/editing/commands'
+import { db } from '#lib/db/client'
+import { accepted } from '#tests/integration/support/board'
+import { aDraftWithTypos, typos } from './taken-notes.ts'
+
+it('shows authors their own lines, and no others, once publishing has made the board’s notes private', async () => {
+  const { eventId, zora, zoraId, noteId, send, write, draft } = await aDraftWithTypos()
+  await db().rsvp.deleteMany({ where: { personId: zora.personId } })
+  await db().participant.updateMany({ where: { id: zoraId }, data: { letIn: false } })
+  accepted(await write(publishNotes, { board: { notesHidden: true } }))
+
+  const page = accepted(await getBoard(zora.claim, eventId))
+  expect(page).toMatchObject({ notesWithheld: true, lines: [] })
+  expect(withOwnAuthorship(page, page.me).lines).toMatchObject([{ id: noteId, text: typos.note[0], authorId: zoraId }])
+
+  await send({ type: 'remove-line', lineId: noteId }, zora)
+  expect(await draft()).not.toContain('damp')
+})
