@@ -19,7 +19,7 @@ export function ErasePersonForm({ personId, forget }: { personId: string; forget
         name="words"
         label={t('Delete the text of their topics and notes, too')}
         hint={t(
-          'They leave boards and meeting notes, even published ones. Anonymous topics stay, and so do lines that an editor put in other words.',
+          'They leave boards and meeting notes, even published ones. Anonymous topics stay, and so do imported texts, and lines that an editor put in other words.',
         )}
       />
       <TextInput

@@ -21,7 +21,7 @@ export function DeleteAccountForm({ action }: { action: FormAction }): ReactNode
         name="words"
         label={t('Delete the text of my topics and notes, too')}
         hint={t(
-          'They leave boards and meeting notes, even published ones. Anonymous topics stay, since removing them would show whose they were. So do lines that an editor put in other words, and reports under the code of conduct.',
+          'They leave boards and meeting notes, even published ones. Anonymous topics stay, since removing them would show whose they were. So do imported texts, lines that an editor put in other words, and reports under the code of conduct.',
         )}
         defaultChecked={typed.words === 'on'}
       />

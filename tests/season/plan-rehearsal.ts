@@ -16,7 +16,7 @@ const preparation = inOrder(
   board.vote(writer, 1),
 )
 
-/** The favorite gets a takeaway and is parked. Closing finishes the second topic. A published takeaway is rewritten. */
+/** The favorite gets a takeaway and is parked. Closing finishes the second topic. A published takeaway is taken back for another. */
 const discussion = (name: string, takeaway: string, rating: number) =>
   inOrder(
     board.command(organizerName, { type: 'set-phase', phase: 'discussing' }),
@@ -29,8 +29,9 @@ const discussion = (name: string, takeaway: string, rating: number) =>
     board.command(name, { type: 'set-takeaway', text: 'Guess less' }),
     board.publishDraft,
     board.expectAllTaken,
+    board.command(name, { type: 'remove-takeaway' }),
     board.command(name, { type: 'set-takeaway', text: 'Measure first' }),
-    board.expectRewritten('Guess less', 'Measure first'),
+    board.expectReplaced('Guess less', 'Measure first'),
   )
 
 const rehearsal = inOrder(

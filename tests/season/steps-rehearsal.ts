@@ -88,7 +88,7 @@ export const expectAllTaken = stepOf(organizerName, 'has taken the whole board i
 })
 
 /** Published notes have lost the old words of a rewritten line, and their editor offers the new ones. */
-export const expectRewritten = (old: string, text: string) =>
+export const expectReplaced = (old: string, text: string) =>
   stepOf(organizerName, `is offered “${text}” for “${old}”`, async ({ world, event }) => {
     const { notes, missing } = valued(await getNotesForEditor(world.organizer, event.id))
 

@@ -12,7 +12,7 @@ import { addWithdrawnHashes, readWithdrawnHashes } from './store-withdrawn-hashe
 /** What makes the board stop naming people, if that is only about to be stored. */
 export type PendingChange = { chathamHouse?: boolean | undefined; erasedIds?: readonly string[] }
 
-type Owners = { unnamed: ParticipantNames[]; shown: ParticipantNames[]; items: OwnedItem[] }
+type Owners = { unnamed: ParticipantNames[]; shown: ParticipantNames[]; items: OwnedItem[]; standInIds: string[] }
 
 /** Null if the board names everyone. */
 async function readOwners(tx: Tx, eventId: string, change: PendingChange): Promise<Owners | null> {
@@ -24,11 +24,13 @@ async function readOwners(tx: Tx, eventId: string, change: PendingChange): Promi
   if (!unnamed) return null
 
   const shownNames = new Map(shown.map(({ id, name }) => [id, name]))
-  const items = (await readItemRows(tx, eventId)).map(({ text, ownerId }) => ({
-    text,
-    owner: ownerId ? { id: ownerId, shownName: shownNames.get(ownerId) ?? null } : undefined,
-  }))
-  return { unnamed, shown, items }
+  // An export has neither authors nor owners. Under the Rule, no one's name may stay, so the nameless author stands in.
+  const standInIds = chathamHouse ? unnamed.flatMap(({ id, name }) => (name === '' ? id : [])) : []
+  const items = (await readItemRows(tx, eventId)).map(({ text, action }) => {
+    const id = action?.ownerId ?? standInIds.find((one) => one === action?.authorId)
+    return { text, owner: id ? { id, shownName: shownNames.get(id) ?? null } : undefined }
+  })
+  return { unnamed, shown, items, standInIds }
 }
 
 const keysOf = ({ names }: ParticipantNames) => names.map(nameKeyOf)
@@ -66,7 +68,7 @@ export async function rememberOwnerNames(tx: Tx, eventId: string, change: Pendin
   if (!owners) return
 
   // The site writes no further name of someone whom the board doesn't name, so once is enough.
-  const unnamed = await filterNotRemembered(tx, eventId, owners.unnamed)
+  const unnamed = await listNotRemembered(tx, eventId, owners)
   if (unnamed.length === 0) return
 
   const current = await tx.notes.findMany({ where: { eventId }, select: { markdown: true, fromBoard: true } })
@@ -88,9 +90,15 @@ export async function rememberOwnerNames(tx: Tx, eventId: string, change: Pendin
   await addWithdrawnHashes(tx, eventId, names)
 }
 
-async function filterNotRemembered(tx: Tx, eventId: string, people: ParticipantNames[]): Promise<ParticipantNames[]> {
+async function listNotRemembered(
+  tx: Tx,
+  eventId: string,
+  { unnamed, standInIds }: Owners,
+): Promise<ParticipantNames[]> {
   const hashes = await readWithdrawnHashes(tx, eventId)
-  return people.filter((one) => keysOf(one).some((key) => !hashes.idsOf(keyToHash(key)).includes(one.id)))
+  const lacksHash = (one: ParticipantNames) => keysOf(one).some((key) => !hashes.idsOf(keyToHash(key)).includes(one.id))
+
+  return unnamed.filter((one) => lacksHash(one) || standInIds.includes(one.id))
 }
 
 /** The site wrote what follows an action in the board's drafts, and in the text that first had it. */

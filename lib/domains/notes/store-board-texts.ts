@@ -8,8 +8,12 @@ import { readWithdrawnHashes } from './store-withdrawn-hashes.ts'
 
 // What an event's board shows, and what was hidden, withdrawn or rewritten on it.
 
-/** `ownerId` is set for an action with an owner. */
-export type ItemRow = BoardText & { id: string; isHidden?: boolean; isLine?: boolean; ownerId?: string | null }
+export type ItemRow = BoardText & {
+  id: string
+  isHidden?: boolean
+  isLine?: boolean
+  action?: { ownerId: string | null; authorId: string }
+}
 
 /** The texts of all topics and lines. The notes below a hidden topic stay, and those below a removed one go with it. */
 export async function readItemRows(tx: Tx, boardId: string): Promise<ItemRow[]> {
@@ -26,8 +30,9 @@ export async function readItemRows(tx: Tx, boardId: string): Promise<ItemRow[]> 
         isGone: hidden || removedTopics.has(id),
       })),
     ),
-    ...lines.map(({ id, text, topicId, hidden, removed, ownerId }) => ({
-      ...{ id, text, ownerId, isHidden: hidden, isLine: true },
+    ...lines.map(({ id, kind, text, topicId, hidden, removed, ownerId, authorId }) => ({
+      ...{ id, text, isHidden: hidden, isLine: true },
+      ...(kind === 'action' && { action: { ownerId, authorId } }),
       isGone: hidden || removed || removedTopics.has(topicId ?? ''),
     })),
   ]

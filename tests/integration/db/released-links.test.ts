@@ -116,6 +116,7 @@ it('keeps a guest’s cookie working, without what they wrote or rated in anothe
   const laptop = new Browser(cookies.danaLaptop)
   const merge = { id: newId(), name: 'Dana', joinToken: tokens.danaJoin, merge: true }
   await laptop.send(postParticipant, { boardId: closedId }, merge)
+  await laptop.call(postCommand, { boardId: closedId }, { id: newId(), type: 'remove-takeaway' })
   await laptop.call(postCommand, { boardId: closedId }, { id: newId(), type: 'set-takeaway', text: 'Add more jitter' })
 
   expect(await laptop.call(getBoard, { boardId: closedId })).toMatchObject({

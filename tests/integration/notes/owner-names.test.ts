@@ -61,6 +61,16 @@ it('knows a former name that Add from the board wrote', async () => {
   expect(await storedNotes()).not.toContain('Zora')
 })
 
+it('removes the names under the Rule from notes whose board came from an export, which has no owners', async () => {
+  const { eventId, publish, write, draft } = await aDraftWithTypos()
+  await publish((markdown) => markdown)
+  await db().line.updateMany({ data: { ownerId: null } })
+  await db().participant.updateMany({ where: { boardId: eventId }, data: { name: '', personId: null } })
+  await write(saveNotes, { board: { chathamHouse: true } })
+
+  expect(await draft()).toContain('- Book the room\n')
+})
+
 it('lets an editor write a name again once it is restored', async () => {
   const meeting = await aDraftWithTypos()
   const markdown = await meeting.draft()

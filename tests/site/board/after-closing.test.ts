@@ -73,31 +73,32 @@ it('drafts the topics in the order of their discussion, and the takeaways withou
   expect(await draft()).not.toContain('rude')
 })
 
-it('takes a removed sentence out of an edited draft, and doesn’t publish it if an editor puts it back', async () => {
+it('takes a removed sentence out of an edited draft, and publishes no hidden one that an editor wrote too', async () => {
   const { organizer, board, lineId, draft } = await aClosedBoard()
   const visitor = await aPlainPage()
   const editor = `/organize/events/${board.id}/notes?edit=1`
   await organizer.goto(editor)
   expect(organizer.descriptionOf('People who came')).toContain('we use our own count: 3.')
   organizer.fill('People who came', '18')
-  organizer.find<HTMLTextAreaElement>('textarea[name=markdown]').value += '\n\nWritten down by **the organizer**.'
+  organizer.find<HTMLTextAreaElement>('textarea[name=markdown]').value +=
+    '\n\nWritten down by **the organizer**.\n\nBo is slow'
   await organizer.press('Save draft')
 
   await board.moderate({ type: 'remove-line', lineId })
   await expect.poll(draft).not.toContain('Bound every queue')
 
-  await organizer.goto(editor)
-  organizer.find<HTMLTextAreaElement>('textarea[name=markdown]').value += '\n\nBound every queue'
-  await organizer.press('Save draft')
+  await organizer.reload()
+  const targetId = await board.moderate({ type: 'set-takeaway', text: 'Bo is slow' })
+  await board.moderate({ type: 'hide', what: 'line', targetId })
   await decide(organizer, 'Everyone on the web')
   expect(organizer.text()).toContain('Nothing was published or shared just now: these notes have')
-  expect(organizer.text()).toMatch(/Hidden or taken back on the board:\W*Bound every queue/)
+  expect(organizer.text()).toMatch(/Hidden or taken back on the board:\W*Bo is slow/)
   await visitor.goto(`/notes/${board.slug}`)
   expect(visitor.status).toBe(404)
 
   await organizer.press('Remove from the notes')
   expect(organizer.text()).toContain('Removed from the notes.')
-  expect(await draft()).not.toContain('Bound every queue')
+  expect(await draft()).not.toContain('Bo is slow')
   await decide(organizer, 'Everyone on the web')
   expect(organizer.text()).toContain('Published. Everyone can read them now.')
 
