@@ -91,8 +91,8 @@ function fitted(markdown: string, doc: Text, { from, to }: Range): string {
   // Words from one heading or item bring its tags along, but go on in this line.
   const isOneLine = !markdown.includes('\n')
   if (isOneLine && (!blockMark.test(markdown) || (before + after).trim())) {
-    const [, start, end] = /^([^\S\n]*).*?([^\S\n]*)$/s.exec(doc.sliceString(from, to)) ?? []
-    return start + markdown.replace(blockMark, '') + end
+    const spaceAt = (at: number) => (/[^\S\n]/.test(doc.sliceString(at, at + 1)) ? ' ' : '')
+    return spaceAt(from) + markdown.replace(blockMark, '') + spaceAt(to - 1)
   }
 
   const indent = /^( *)(?:[-*+]|\d+[.)]) $/.exec(before)?.[1]

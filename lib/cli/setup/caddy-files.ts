@@ -73,7 +73,7 @@ function withoutLoggedRequests(texts: Texts, mainFile: string): Texts {
 /** Adds our log to a block of global options, and excludes what it discards from the operator's logs. */
 function withOurLog(text: string, block: CaddyLine): string {
   const ours = caddyGlobalOptions()
-  const exclusion = `exclude ${/^\s*include (.+)/m.exec(ours)?.[1]}`
+  const exclusion = `exclude ${/^\t*include (.+)/m.exec(ours)?.[1]}`
   const logs = named(block.lines, 'log')
 
   // A log with `include` takes only what it names. Caddy refuses to exclude other things from it, which our log would do.
@@ -93,6 +93,6 @@ function withOurLog(text: string, block: CaddyLine): string {
 function withLastLines(text: string, { end }: CaddyLine, lines: string): string {
   if (end === undefined) return text
 
-  const above = text.slice(0, end).replace(/[ \t]+$/, '')
+  const above = text.slice(0, end).replace(/[ \t]{1,80}$/, '')
   return above + (above.endsWith('\n') ? '' : '\n') + lines + text.slice(above.length)
 }

@@ -67,7 +67,7 @@ function findActionLines(markdown: string, items: readonly OwnedItem[]): Map<num
   // An action in other words, under a heading in other words, can be any list item that ends in brackets.
   const lacksAction = items.some((item) => item.owner?.shownName === null && !foundItems.has(item))
   const isUnknownItem = (line: string, at: number) =>
-    /^\s*(?:[*+-]|\d+[.)]) .*\)\W*$/.test(line) && !found.some((one) => one.at === at)
+    /^\s*(?:[*+-]|\d+[.)]) .*\)\W{0,9}$/.test(line) && !found.some((one) => one.at === at)
   const unnamed = [
     ...findActionItems(markdown).flatMap((action) => action.lines),
     ...lines.flatMap((line, at) => (lacksAction && isUnknownItem(line, at) ? at : [])),
