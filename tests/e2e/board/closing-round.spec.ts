@@ -125,7 +125,7 @@ test('publishing the notes ends the closing round for onlookers, and later takea
 
   await test.step('taking it back removes it from the published notes', async () => {
     const sheet = await openMore(onlooker, 'Restore one every month')
-    await expect(sheet).toContainText('This also leaves the published notes')
+    await expect(sheet).toContainText('It also goes from the published notes')
     await button(sheet, 'Take back').click()
     await expectDraft(page, board.id).not.toContain('Restore one every month')
     await onlooker.goto('about:blank')
