@@ -24,8 +24,5 @@ export function normalizeForMatching(text: string): string {
 export const withoutListOrHeadingMarker = (line: string): string =>
   line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, '')
 
-/** Normalizes a Markdown line and strips its heading or list marker. */
-export const withoutMarker = (line: string) => normalizeForMatching(withoutListOrHeadingMarker(line))
-
 /** Two texts are the same item if this is equal. An editor may have added or removed a full stop. */
 export const wholeItemKeyOf = (text: string): string => normalizeForMatching(text).replace(/(?: [.!?…。]){1,9} $/, ' ')

@@ -16,7 +16,7 @@ export type BoardText = {
 }
 
 export type BoardTexts = {
-  /** What the board shows, and what has gone since the notes took it. Their lines are found also when they are mended. */
+  /** The items whose lines are found also when they are mended. Those that are gone must be ones that the notes took. */
   items: readonly BoardText[]
   /** Knows all else that is gone, by its `wholeItemKeyOf`. Only that very wording counts. */
   isGoneWording?: ((key: string) => boolean) | undefined

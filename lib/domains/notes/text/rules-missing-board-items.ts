@@ -32,9 +32,9 @@ export function makeItemInNotesTest(markdown: string): (item: MissingItem) => bo
   const find = makeBoardFinder(markdown)
   return (item) => {
     const { has, placeOf } = find(item)
-    if (item.line || !item.topic) return item.line !== null && has(item.line)
+    if (item.line) return has(item.line)
 
-    return has(item.topic) || placeOf(item.topic)?.isUntitled === false
+    return item.topic !== null && (has(item.topic) || placeOf(item.topic)?.isUntitled === false)
   }
 }
 

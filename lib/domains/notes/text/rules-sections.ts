@@ -1,4 +1,4 @@
-import { normalizeForMatching, withoutMarker } from '#lib/text/find-in-markdown'
+import { normalizeForMatching, withoutListOrHeadingMarker } from '#lib/text/find-in-markdown'
 import {
   type HeadingKind,
   isBoardFactsLine,
@@ -27,7 +27,7 @@ export function sectionsIn(lines: readonly string[]): Section[] {
   const headings = lines.flatMap((line, from) => {
     if (/^ {0,3}(?:```|~~~)/.test(line)) isCode = !isCode
     const level = isCode ? 0 : (/^(#{1,6}) /.exec(line)?.[1]?.length ?? 0)
-    return level > 0 ? [{ title: withoutMarker(line), level, from }] : []
+    return level > 0 ? [{ title: normalizeForMatching(withoutListOrHeadingMarker(line)), level, from }] : []
   })
   return headings.map((heading, at) => ({
     ...heading,
