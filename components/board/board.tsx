@@ -45,14 +45,14 @@ const useRestingModule = createLazyModuleHook(
   ({ rests }) => rests,
 )
 
-/** Loads the closed board ahead, so that someone who is typing an answer when it closes loses no keys. */
+/** Loads the closed board ahead, so that someone who is typing a note or an answer when it closes loses no keys. */
 function usePreloadClosedSummary(): void {
-  const isAsking = useBoard(hasDiscussedTopic)
+  const hasNoteFields = useBoard((state) => state.view.phase === 'discussing' || hasDiscussedTopic(state))
 
   useEffect(() => {
     // A failure is reported once the module is needed.
-    if (isAsking) useClosedSummaryModule.load().catch(() => undefined)
-  }, [isAsking])
+    if (hasNoteFields) useClosedSummaryModule.load().catch(() => undefined)
+  }, [hasNoteFields])
 }
 
 /** Loads the discussion and the alerts as soon as the meeting is underway, in case the connection drops later. */
@@ -148,6 +148,7 @@ function BoardShell({ idea, notice, afterward, actions }: BoardShellProps): Reac
       <main id={contentId} tabIndex={-1} data-home={layout === 'choosing' ? 'stage' : undefined} className="board-main">
         <BoardNotices>
           {meeting && layout === 'choosing' ? <meeting.BegunAnswer /> : null}
+          {closing && layout === 'closed' ? <closing.BegunNotes /> : null}
           <NotSaved />
         </BoardNotices>
         {/* The bar comes before the topics in the HTML, as there may be hundreds of them. */}

@@ -49,11 +49,11 @@ function DeleteQuestion({ count, answer }: Question): ReactNode {
       onClose={({ currentTarget }) => answer(currentTarget.returnValue === 'delete')}
     >
       <h2 id={`${id}-question`} className="text-title">
-        {t('Delete unsaved text?')}
+        {t('Delete what isn’t saved?')}
       </h2>
       <p id={`${id}-text`} className="mt-3 text-muted">
         {t(
-          '{count, plural, one {# text that was typed on this device isn’t saved. Leaving deletes it.} other {# texts that were typed on this device aren’t saved. Leaving deletes them.}}',
+          '{count, plural, one {# text or vote on this device isn’t saved. Leaving deletes it.} other {# texts or votes on this device aren’t saved. Leaving deletes them.}}',
           { count },
         )}
       </p>

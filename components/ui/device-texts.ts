@@ -1,8 +1,9 @@
 import { dayMs } from '#lib/time/lengths'
 import { deviceStorage } from './browser-storage.ts'
 
-// Texts that the server doesn't have yet stay on the device, so that a closed tab or an ended session loses none.
-// Each has an entry of its own, since two tabs that rewrote one list would overwrite each other's texts.
+// Texts that the server doesn't have yet stay on the device, so that a closed tab or an ended session loses none. So do
+// a board's votes and ratings. Each has an entry of its own, since two tabs that rewrote one list would overwrite each
+// other's.
 
 /** Whose text it is. `id` is an account's or a participant's, and empty for a visitor. */
 export type Author = { id: string; isSignedIn: boolean }

@@ -249,6 +249,7 @@ const forgottenBoard = inOrder(
       board.reword,
       leftOpen.forget,
       board.topicTakeaway,
+      board.lateNote,
       board.takeBackAnswer,
       board.anyClosedStep,
       fc.oneof(board.reopen, board.undo),

@@ -28,6 +28,8 @@ import { TimeSpent } from './time-spent.tsx'
 import { TopicGroup } from './topic-group.tsx'
 import { usePile } from './use-pile.ts'
 
+export { BegunNotes } from './begun-notes.tsx'
+
 /**
  * `isEarly`: the board was closed before its event, or the event was moved. `offersFollowUp`: the page has the takeaway,
  * the rating, the notes and the next date, which an early board has only if it reached a topic.

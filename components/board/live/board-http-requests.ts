@@ -113,10 +113,11 @@ function retryAfterMs(response: Response): number | null {
   return Number.isFinite(seconds) ? Math.min(60, Math.max(0.5, seconds)) * 1000 : null
 }
 
+type Problem = { code?: string; title?: string; fields?: Record<string, string[]> }
+
+/** Throws if the connection breaks off within our answer, as it would before it. A proxy's own page has no details. */
 async function readRefusalFromResponse(response: Response): Promise<Refusal> {
-  const problem: { code?: string; title?: string; fields?: Record<string, string[]> } = await response
-    .json()
-    .catch(() => ({}))
+  const problem: Problem = response.headers.get('content-type')?.includes('json') ? await response.json() : {}
   const { code = 'refused', title = t('That didn’t work. Try again.'), fields } = problem
   const message = fields ? Object.values(fields).flat().join(' ') || title : title
   return { code, message, ...(fields && { fields }) }

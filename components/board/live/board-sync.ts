@@ -1,8 +1,7 @@
-import { commandForClosedBoard, isTextCommand } from '#components/board/texts/text-commands.ts'
+import { isTextCommand } from '#components/board/texts/text-commands.ts'
 import { isInOpenField } from '#components/board/texts/text-homes.ts'
 import { createTextKeeper } from '#components/board/texts/text-keeper.ts'
-import { lateVoteRefusalOf } from '#components/board/voting/late-vote.ts'
-import { tabStorage } from '#components/ui/browser-storage.ts'
+import { refusalOfSentCommand } from '#components/board/voting/late-vote.ts'
 import type { BoardCommand } from '#domains/board/model/schema'
 import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
@@ -19,6 +18,7 @@ import {
   type Refusal,
   type SendResult,
 } from './command-outbox.ts'
+import { createCommandStorage } from './command-storage.ts'
 import { createLastSeenBoardStore } from './last-seen-board.ts'
 import type { Lifetime } from './lifetime.ts'
 import { createSavedCommandTracker } from './saved-commands.ts'
@@ -45,6 +45,7 @@ export function createBoardSync({ boardId, publicly, pageTime, server, store, cl
   const refetchBoard = (): Promise<boolean> => fetcher.refetchBoard()
 
   const viewerIds = (): Id[] => viewerIdsOf(store.server().me, store.get().viewer)
+  const authors = () => viewerIds().map((id) => ({ id, isSignedIn: store.get().viewer.member !== null }))
   const autoJoiner = createBoardAutoJoiner(server, store, reconnect, clock.now)
   const texts = createTextKeeper(store, server.practice ? null : boardId, (own) => outbox.followTexts(own))
 
@@ -61,7 +62,7 @@ export function createBoardSync({ boardId, publicly, pageTime, server, store, cl
   }
 
   function handleRefusal({ place, command }: PendingCommand, answer: Refusal): void {
-    const refusal = lateVoteRefusalOf(command, answer) ?? autoJoiner.handleRefusal(answer)
+    const refusal = refusalOfSentCommand(command, autoJoiner.handleRefusal(answer))
     if (isTextCommand(command)) returnText(command, refusal)
     else store.refuse(place, refusal, command)
 
@@ -81,12 +82,9 @@ export function createBoardSync({ boardId, publicly, pageTime, server, store, cl
     waitForPaint,
     send,
     onChange: store.setPending,
-    replacementOf: (command, { code }) => (code === 'board-closed' ? commandForClosedBoard(command) : null),
     onRefused: handleRefusal,
     onSaved: handleSaved,
-    storage: server.practice ? null : tabStorage(),
-    // Not translated: a key.
-    keys: () => viewerIds().map((who) => `board ${boardId} ${who}`),
+    storage: server.practice ? null : createCommandStorage(boardId, authors),
   })
 
   const savedCommands = createSavedCommandTracker({ store, outbox, lifetime, reconnect, refetchBoard })

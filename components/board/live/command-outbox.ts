@@ -19,7 +19,10 @@ export type PendingCommand = {
 }
 
 /** Texts and other commands are stored apart, so their order is by time. */
-type QueuedCommand = PendingCommand & { queuedAt: number }
+export type QueuedCommand = PendingCommand & { queuedAt: number }
+
+/** Keeps the unsent commands for the next page. It gets no texts: those come from `followTexts`. */
+export type CommandStorage = { load(): QueuedCommand[]; save(unsent: readonly QueuedCommand[]): void }
 
 /** The result of one send attempt. `again` means retry with the same id, after `afterMs` or the default backoff. */
 export type SendResult =
@@ -33,15 +36,10 @@ export type OutboxOptions = {
   send(command: BoardCommand): Promise<SendResult>
   /** Called when the queue changes. `stuck` is true if the last send attempt failed. */
   onChange(pending: readonly PendingCommand[], stuck: boolean): void
-  /** A command with the same id to send instead of a refused one, if there is one. */
-  replacementOf?(command: BoardCommand, refusal: Refusal): BoardCommand | null
   onRefused(pending: PendingCommand, refusal: Refusal): void
   /** `version` is the board version that contains the command. */
   onSaved(version: number, command: BoardCommand): void
-  /** Storage that survives a reload. It gets no texts: those come from `followTexts`. */
-  storage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> | null
-  /** The storage keys for unsent commands. The outbox reads all, and writes the first. Empty until a visitor joins. */
-  keys(): readonly string[]
+  storage: CommandStorage | null
 }
 
 export type CommandOutbox = ReturnType<typeof createCommandOutbox>
@@ -50,8 +48,8 @@ const maxBackoffMs = 15_000
 
 /** Sends commands one at a time, in order, and retries each with the same id until it is saved or refused. */
 export function createCommandOutbox(port: OutboxOptions) {
-  let storedKeys = port.keys()
-  let pending: QueuedCommand[] = restorePendingCommands(port.storage, storedKeys)
+  const stored = port.storage?.load() ?? []
+  let pending = stored.map((item): QueuedCommand => ({ ...item, state: 'waiting' }))
   let running = false
   let stopped = true
   let stopping = new AbortController()
@@ -62,27 +60,12 @@ export function createCommandOutbox(port: OutboxOptions) {
 
   function setQueue(next: QueuedCommand[]): void {
     pending = next
-
-    const unsaved = pending.filter(({ command, state }) => state !== 'saved' && !isTextCommand(command))
-    const [key, ...others] = port.keys()
-    try {
-      for (const name of [...storedKeys, ...others])
-        if (name !== key || unsaved.length === 0) port.storage?.removeItem(name)
-      if (key !== undefined && unsaved.length > 0) port.storage?.setItem(key, JSON.stringify(unsaved))
-      storedKeys = key === undefined ? [] : [key]
-    } catch {
-      // With full or blocked storage, commands do not survive a reload.
-    }
-
+    port.storage?.save(pending.filter(({ command, state }) => state !== 'saved' && !isTextCommand(command)))
     port.onChange(pending, stuck)
   }
 
   function setCommandState(id: Id, state: PendingCommand['state'], version: number | null = null): void {
     setQueue(pending.map((item) => (item.command.id === id ? { ...item, state, version } : item)))
-  }
-
-  function replaceCommand(command: BoardCommand): void {
-    setQueue(pending.map((item) => (item.command.id === command.id ? { ...item, command, state: 'waiting' } : item)))
   }
 
   function resolveCommand(item: PendingCommand, outcome: Outcome): void {
@@ -120,9 +103,7 @@ export function createCommandOutbox(port: OutboxOptions) {
     stuck = false
 
     if (answer.kind === 'refused') {
-      const replacement = port.replacementOf?.(item.command, answer.refusal)
-      if (replacement) replaceCommand(replacement)
-      else refuse(item, answer.refusal)
+      refuse(item, answer.refusal)
       return
     }
 
@@ -207,13 +188,4 @@ export function createCommandOutbox(port: OutboxOptions) {
 
 function queuedCommandOf({ command, field, at }: TypedText): QueuedCommand {
   return { command, place: field ?? boardPlace, state: 'waiting', version: null, queuedAt: at }
-}
-
-function restorePendingCommands(storage: OutboxOptions['storage'], keys: readonly string[]): QueuedCommand[] {
-  try {
-    const items = keys.flatMap((key): QueuedCommand[] => JSON.parse(storage?.getItem(key) ?? '[]'))
-    return items.map((item) => ({ ...item, state: 'waiting', version: null }))
-  } catch {
-    return []
-  }
 }

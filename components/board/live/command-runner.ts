@@ -109,9 +109,8 @@ export function createCommandRunner(options: Options) {
     run,
     /** Runs the command of one of the viewer's `texts`. */
     sendText(id: Id, place: string): Promise<Outcome> {
-      const { texts: known, view } = store.get()
-      const text = known.find(({ command }) => command.id === id)
-      return text ? run(commandToSend(text.command, view), place) : Promise.resolve(movedOn)
+      const text = store.get().texts.find(({ command }) => command.id === id)
+      return text ? run(commandToSend(text.command), place) : Promise.resolve(movedOn)
     },
     /** Whether the board would accept this command now. Used before asking the user to confirm it. */
     wouldAccept: (draft: CommandDraft): boolean => predictResult(commandOf(draft)).ok,

@@ -3,19 +3,18 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { answerField, boardPlace } from '#components/board/live/places.ts'
+import { boardPlace } from '#components/board/live/places.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { waitForPaint } from '#components/board/live/wait-for-paint.ts'
 import { bidiIsolate } from '#components/board/parts/labels-and-formatting.ts'
 import { RefusalText } from '#components/board/parts/refusal-message.tsx'
-import { wholeHour } from '#components/board/takeaway/topics-to-ask-about.ts'
 import { Button } from '#components/ui/button.tsx'
 import { copyLink, notCopiedText, type ShareOutcome } from '#components/ui/share-link.ts'
 import { type PressGuard, usePressGuard } from '#components/ui/use-just-changed.ts'
 import { refusalMessages } from '#domains/board/model/refusals'
 import { t } from '#lib/translation/t'
 import { commandToSend, wordsOf } from './text-commands.ts'
-import { notSavedTextsOf, textOfField, whyOrphaned } from './text-homes.ts'
+import { notSavedTextsOf, topicOfNote, whyOrphaned } from './text-homes.ts'
 import type { TypedText } from './text-storage.ts'
 
 /** The viewer's texts that are neither in a field nor on their way. */
@@ -44,12 +43,10 @@ function NotSavedText({ text, guard }: { text: TypedText; guard: PressGuard }): 
   const { command } = text
   const words = wordsOf(command)
   const reason = useBoard((state) => reasonOf(state, text))
-  const title = useBoard(({ index }) => ('topicId' in command ? index.topics.get(command.topicId)?.title : undefined))
+  const title = useBoard((state) => ('topicId' in command ? topicOfNote(state, command.topicId)?.title : undefined))
   const maySend = useBoard(
-    (state) =>
-      !whyOrphaned(state, text) && !isFixedByNotes(state, text) && wouldAccept(commandToSend(command, state.view)),
+    (state) => !whyOrphaned(state, text) && !isFixedByNotes(state, text) && wouldAccept(commandToSend(command)),
   )
-  const mayBeTakeaway = useBoard((state) => mayBecomeTakeaway(state, text))
   const [copied, setCopied] = useState<ShareOutcome | null>(null)
   const item = useRef<HTMLLIElement>(null)
 
@@ -65,12 +62,6 @@ function NotSavedText({ text, guard }: { text: TypedText; guard: PressGuard }): 
     const outcome = await copyLink(words)
     setCopied(outcome)
     store.announce(outcome === 'copied' ? t('Copied') : notCopiedText())
-  }
-
-  function moveToTakeawayField(): void {
-    texts.write(takeawayField, { type: 'set-takeaway', text: words }, null)
-    texts.forget(command.id)
-    document.querySelector<HTMLElement>('[data-key="answer"]')?.focus()
   }
 
   const guarded = (onPress: () => unknown) => ({ ...guard, onClick: () => guard['aria-disabled'] || onPress() })
@@ -89,11 +80,6 @@ function NotSavedText({ text, guard }: { text: TypedText; guard: PressGuard }): 
             {text.refusal ? t('Try again') : t('Send')}
           </Button>
         ) : null}
-        {mayBeTakeaway && !maySend ? (
-          <Button size="small" variant="secondary" {...guarded(moveToTakeawayField)}>
-            {t('Use as my takeaway')}
-          </Button>
-        ) : null}
         <Button size="small" variant="quiet" {...guarded(() => texts.forget(command.id))}>
           {t('Discard')}
         </Button>
@@ -110,12 +96,4 @@ function reasonOf(state: BoardState, text: TypedText): string | undefined {
 /** Only the server knows which lines the notes have. It refuses the edit again until that line is taken back. */
 function isFixedByNotes({ me }: BoardState, { command, refusal }: TypedText): boolean {
   return refusal?.code === 'in-the-notes' && (command.type !== 'set-takeaway' || me?.takeaway !== undefined)
-}
-
-const takeawayField = answerField(wholeHour)
-
-/** A note that came too late for its topic can still be the takeaway, if that field is open and empty. */
-function mayBecomeTakeaway(state: BoardState, text: TypedText): boolean {
-  const isFieldFree = state.openFields.includes(takeawayField) && !textOfField(state, takeawayField)
-  return isFieldFree && text.command.type === 'add-line' && whyOrphaned(state, text) !== 'started-over'
 }

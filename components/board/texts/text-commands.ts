@@ -43,28 +43,16 @@ export function newTextCommand(draft: TextDraft, view: BoardView): TextCommand {
 }
 
 /** What to send for a text as it was typed. */
-export function commandToSend(typed: TextCommand, { stage }: Pick<BoardView, 'stage'>): TextCommand {
+export function commandToSend(typed: TextCommand): TextCommand {
   switch (typed.type) {
     case 'propose':
     case 'edit-topic':
       return { ...typed, title: typed.title?.trim().replaceAll('\n', ' ') ?? '', details: typed.details?.trim() ?? '' }
     case 'set-takeaway':
+    case 'add-topic-takeaway':
       return { ...typed, text: typed.text.trim() }
+    case 'add-line':
     case 'edit-line':
       return { ...typed, ...normalizeNoteInput(typed.kind, typed.text) }
-    case 'add-topic-takeaway':
-      return stage === 'closed' ? typed : { ...typed, type: 'add-line', kind: 'takeaway' }
-    case 'add-line': {
-      const note = { ...typed, ...normalizeNoteInput(typed.kind, typed.text) }
-      return (stage === 'closed' && commandForClosedBoard(note)) || note
-    }
   }
-}
-
-/** A closed board takes a topic's takeaway by another command. Null for all else. */
-export function commandForClosedBoard(command: BoardCommand): TextCommand | null {
-  if (command.type !== 'add-line' || command.kind !== 'takeaway') return null
-
-  const { kind: _kind, ...takeaway } = command
-  return { ...takeaway, type: 'add-topic-takeaway' }
 }

@@ -1,8 +1,9 @@
 'use client'
 
 import { ChevronDown } from 'lucide'
-import { type ReactNode, useRef } from 'react'
+import { type ReactNode, useId, useRef } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import type { BoardState } from '#components/board/live/store.ts'
 import { ownerAndDueText } from '#components/board/parts/labels-and-formatting.ts'
 import { ownParticipantId } from '#components/board/seat/people.ts'
 import { Button } from '#components/ui/button.tsx'
@@ -34,6 +35,7 @@ function OwnerField({ ownerId = '' }: { ownerId: Id | undefined }): ReactNode {
   const people = useBoard(({ index }) => index.people)
   const ownId = useBoard(ownParticipantId) ?? ''
   const select = useRef<HTMLSelectElement>(null)
+  const id = useId()
 
   function chooseMe(): void {
     if (!select.current) return
@@ -44,15 +46,12 @@ function OwnerField({ ownerId = '' }: { ownerId: Id | undefined }): ReactNode {
   }
 
   return (
-    <div className="flex gap-2">
+    <div className="flex flex-wrap gap-x-2 gap-y-1">
+      <label htmlFor={id} className="basis-full font-semibold">
+        {t('Who will do it?')}
+      </label>
       <span className="select min-w-0 flex-1">
-        <select
-          ref={select}
-          name="ownerId"
-          aria-label={tIn('of an action', 'Owner')}
-          className="input"
-          defaultValue={people.has(ownerId) ? ownerId : ''}
-        >
+        <select ref={select} id={id} name="ownerId" className="input" defaultValue={people.has(ownerId) ? ownerId : ''}>
           <option value="">{t('No owner yet')}</option>
           {[...people.values()].map(({ id, name }) => (
             <option key={id} value={id}>
@@ -72,7 +71,14 @@ function OwnerField({ ownerId = '' }: { ownerId: Id | undefined }): ReactNode {
 }
 
 export function OwnerAndDueDateLabel({ line }: { line: LineView }): ReactNode {
-  const owner = useBoard(({ index }) => index.people.get(line.ownerId ?? '')?.name)
+  const owner = useBoard((state) => ownerTextOf(state, line))
   const text = ownerAndDueText(owner, line.due)
   return text ? <span className="line-assigned fact">{text}</span> : null
+}
+
+/** Undefined for a viewer who gets no names, and so can't tell whether the action has an owner. */
+function ownerTextOf({ view, index }: BoardState, { ownerId, authorId }: LineView): string | undefined {
+  if (ownerId) return index.people.get(ownerId)?.name
+
+  return authorId && !view.settings.chathamHouse ? t('No owner yet') : undefined
 }

@@ -9,6 +9,7 @@ import { RefusalText } from '#components/board/parts/refusal-message.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { tooLongText } from '#components/board/parts/too-long.ts'
 import type { TextDraft } from '#components/board/texts/text-commands.ts'
+import { topicOfNote } from '#components/board/texts/text-homes.ts'
 import { useTextField } from '#components/board/texts/use-text-field.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
@@ -29,8 +30,10 @@ type Props = {
   line?: LineView
   /** For the board's main note field, which stays while topics change, and can also write to the previous topic. */
   isMain?: boolean
-  /** Called when an edit has left the form. */
+  /** Called when the text has left the form. */
   onDone?: () => void
+  /** Called once the server has the note, also if the form is gone by then. */
+  onSaved?: (topicId: Id) => void
 }
 
 /** A note as its form has it. It stays with the topic on which it was begun. */
@@ -39,7 +42,7 @@ type NoteDraft = { kind: LineKind; text: string; topicId?: Id; ownerId?: Id | nu
 const emptyDraft: NoteDraft = { kind: 'note', text: '' }
 
 /** Adds a note, or edits `line`. */
-export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props): ReactNode {
+export function BoardNoteForm({ topicId, line, isMain = false, onDone, onSaved }: Props): ReactNode {
   const { store } = useBoardLive()
   const input = useRef<HTMLTextAreaElement>(null)
   const [draft, setDraft] = useState<NoteDraft>(line ?? emptyDraft)
@@ -47,8 +50,9 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
   const [savedTo, setSavedTo] = useState<{ topicId: Id; shownId: Id } | null>(null)
   const hintId = useId()
 
-  const targetId = (draft.text && draft.topicId) || topicId
-  const target = useBoard(({ index }) => index.topics.get(targetId))
+  const begunOnId = (draft.text && draft.topicId) || topicId
+  const target = useBoard((state) => topicOfNote(state, begunOnId))
+  const targetId = target?.id ?? begunOnId
   const read = (): NoteDraft & { topicId: Id } => readBoardNoteForm(input.current?.form ?? undefined, targetId)
 
   const place = fieldOf(topicId, line, isMain)
@@ -74,6 +78,7 @@ export function BoardNoteForm({ topicId, line, isMain = false, onDone }: Props):
   function handleSaved(savedTopicId: Id): void {
     store.announce(t('Note saved.'))
     setSavedTo({ topicId: savedTopicId, shownId: topicId })
+    onSaved?.(savedTopicId)
   }
 
   function send(event: FormEvent): void {

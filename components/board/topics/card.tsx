@@ -69,11 +69,9 @@ export const TopicCard = memo(function TopicCard({ topicId, isRow = false, Notes
         {hidden ? <HiddenByModeratorNotice id={topicId} /> : null}
       </div>
       <div className="topic-meta">
-        {isRow ? <RowVotes topicId={topicId} /> : <TopicByline topic={topic} />}
+        {isRow && !topic.pending ? <RowVotes topicId={topicId} /> : <TopicByline topic={topic} />}
         <TopicMoreButton topic={topic} />
-        {isUndiscussedTopic(topic) ? (
-          <VoteButton topicId={topicId} title={title} isUnavailable={hidden === true || status === 'parked'} />
-        ) : null}
+        {isUndiscussedTopic(topic) ? <VoteButton topicId={topicId} title={title} /> : null}
       </div>
       {Notes ? <Notes topic={topic} /> : null}
     </li>

@@ -74,11 +74,12 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
     offerPopular(false)
     // An idea that came with the page is proposed as it is.
     if (!topicId) textField.keepPrefilled()
-    textField.send(topicId ? { onSent: close } : { onSaved: closeUnlessWriting })
+    textField.send({ onSent: close, onSaved: closeAfterJoining })
   }
 
-  function closeUnlessWriting(): void {
-    if (read().title === '') close?.()
+  /** A visitor's topic is sent only once they have joined. Other people's form is gone by now. */
+  function closeAfterJoining(): void {
+    if (inputs.title.current?.value === '') close?.()
   }
 
   function proposePopular(title: string): void {

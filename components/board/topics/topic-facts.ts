@@ -47,7 +47,7 @@ export function topicFactsOf(state: BoardState, topicId: Id): string {
       interest &&
       t('{count, plural, one {# earlier vote} other {# earlier votes}}', { count: interest }),
     paperVotes && t('{count} on paper', { count: paperVotes }),
-    pending && t('saving'),
+    pending && (state.stuck ? t('waiting to be sent') : t('saving')),
   ]
   return facts.filter(Boolean).join(' · ')
 }

@@ -37,7 +37,8 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
     <li className={cx('line', line.pending && 'pending')}>
       <NoteText line={line} />
       <div className="line-foot">
-        <NoteAuthor authorId={line.authorId} isOwn={isOwn} />
+        {/* An action's writer would be taken for its owner. */}
+        {line.kind === 'action' ? null : <NoteAuthor authorId={line.authorId} isOwn={isOwn} />}
         <NoteMoreButton line={line} />
       </div>
     </li>

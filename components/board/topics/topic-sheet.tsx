@@ -64,9 +64,7 @@ export function TopicSheet({ topicId }: { topicId: Id }): ReactNode {
         {hidden ? <HiddenByModeratorNotice id={topicId} /> : null}
         <div className="topic-meta">
           <TopicByline topic={topic} />
-          {topic.status === 'open' ? (
-            <VoteButton topicId={topicId} title={title} isUnavailable={hidden === true} />
-          ) : null}
+          {topic.status === 'open' ? <VoteButton topicId={topicId} title={title} /> : null}
         </div>
       </StickyNote>
 

@@ -6,12 +6,18 @@ const phone = '(width < 48rem), (height < 32rem)'
 
 /** On a phone, scrolls to the topic that the viewer has just added. A larger screen stays at the field for the next one. */
 export function useScrollToAddedTopic(): void {
-  const topicId = useBoard(({ index, added }) => {
+  const waitingId = useBoard(({ pending }) => pending.findLast(({ command }) => command.type === 'propose')?.command.id)
+  // It scrolls again once the topic is saved, since the server may give it another place in the list.
+  const savedId = useBoard(({ index, added }) => {
     const topic = index.topics.get(added ?? '')
-    // The server may still give a pending topic another place in the list.
-    return topic && !topic.pending ? topic.id : null
+    return topic && !topic.pending ? topic.id : undefined
   })
 
+  useScrollOnPhone(waitingId)
+  useScrollOnPhone(savedId)
+}
+
+function useScrollOnPhone(topicId: string | undefined): void {
   useEffect(() => {
     if (!topicId || !matchMedia(phone).matches) return
 

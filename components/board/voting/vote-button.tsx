@@ -23,24 +23,22 @@ function cannotVoteReason(state: BoardState, topicId: Id): string {
   return me?.votesLeft === 0 ? refusalMessages()['no-votes-left'][1] : ''
 }
 
-type Props = {
-  topicId: Id
-  title: string
-  /** True for a hidden or parked topic, which keeps its votes but accepts no more. */
-  isUnavailable: boolean
-}
+type Props = { topicId: Id; title: string }
 
 /** “+ Vote” and “✓ Voted”, or “− 2 +” if several votes per topic are allowed. All are equally wide. */
-export function VoteButton({ topicId, title, isUnavailable }: Props): ReactNode {
+export function VoteButton({ topicId, title }: Props): ReactNode {
   const live = useBoardLive()
   const mode = useBoard(({ view, rests }) => view.voting && !rests && (view.settings.stacking ? 'several' : 'one'))
   const own = useBoard((state) => ownVoteCount(state, topicId))
+  // A parked topic keeps its votes, but takes no more. Those on a hidden one are free, so there is nothing to take back.
+  const isParked = useBoard(({ index }) => index.topics.get(topicId)?.status === 'parked')
+  const isHidden = useBoard(({ index }) => index.topics.get(topicId)?.hidden)
   const hint = useBoard((state) => cannotVoteReason(state, topicId))
   const button = useRef<HTMLButtonElement>(null)
   const hintId = useId()
-  if (!mode || (isUnavailable && own === 0)) return null
+  if (!mode || isHidden || (isParked && own === 0)) return null
 
-  const isStepper = mode === 'several' && own > 0 && !isUnavailable
+  const isStepper = mode === 'several' && own > 0 && !isParked
   const takesBack = own > 0 && !isStepper
   const isRefused = !takesBack && hint !== ''
 

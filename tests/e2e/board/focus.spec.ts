@@ -105,6 +105,32 @@ for (const viewport of [laptop, phone])
       ])
   })
 
+test('an action that is being typed keeps the focus through the closing, and joins its topic', async ({
+  page,
+  board,
+}) => {
+  await page.setViewportSize(phone)
+  await board.discuss()
+  await board.join(page.request, 'Gus')
+  await open(page, board.url)
+  const note = page.getByRole('textbox', { name: /^Add a note to/ })
+
+  await button(page, 'Add a note').click()
+  await page.keyboard.type('Buy ')
+  await page.getByLabel('Kind of note').selectOption('action')
+  await button(page, 'Me').click()
+  await note.focus()
+
+  await board.setPhase('closed')
+  await expect(page.getByRole('region', { name: /^Finish your note/ })).toBeVisible()
+  await expect(note).toBeFocused()
+  await expectInSight(note)
+  await page.keyboard.type('cups\n')
+
+  await expect(page.getByText(/^Your note is saved under/)).toBeVisible()
+  await expect(page.getByRole('region', { name: 'From the discussion' })).toContainText(/Buy cups\s*\W?Gus/)
+})
+
 test('a refused edit leaves its dialog and comes into view, to be copied or sent again', async ({ page, board }) => {
   await page.setViewportSize(phone)
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])

@@ -154,7 +154,10 @@ test('texts outlast their tab, are saved once by two tabs, and are deleted on si
     await first.locator('.account summary').click()
     // A plain list stands in until the menu has loaded.
     await first.getByText('Sign out', { exact: true }).filter({ visible: true }).click()
-    await first.getByRole('alertdialog', { name: 'Delete unsaved text?' }).getByRole('button', { name: answer }).click()
+    await first
+      .getByRole('alertdialog', { name: 'Delete what isn’t saved?' })
+      .getByRole('button', { name: answer })
+      .click()
   }
   await signOutAnd('Cancel')
   await expect(topicField(second)).toHaveValue('Half a th')

@@ -69,6 +69,21 @@ it('puts a late answer under its topic in an unsaved draft, and offers it for sa
   expect((await organizerActor()).missing.map(textOfMissingItem)).toEqual(['Use two'])
 })
 
+it('puts a late action with its owner into an unsaved draft, and offers a late decision for saved notes', async () => {
+  const meeting = await aClosingRound(['Clocks'], { isDiscussed: true })
+  const { eventId, topicId, organizer, zora, send, organizerActor, draft } = meeting
+  const { id: ownerId, name } = await db().participant.findFirstOrThrow({ where: { name: { startsWith: 'Zora' } } })
+  await send(zora, { type: 'add-line', kind: 'action', topicId, text: 'Buy a clock', ownerId })
+  const markdown = (await draft()) ?? ''
+  expect(markdown).toMatch(/^## Clocks/)
+  expect(markdown).toContain(`### Actions\n\n- Buy a clock (${name})`)
+
+  const revision = (await organizerActor()).notes?.revision ?? 0
+  accepted(await saveNotesDraft(organizer, eventId, { markdown: `${markdown}\nThanks, all`, revision }))
+  await send(zora, { type: 'add-line', kind: 'decision', topicId, text: 'Use two' })
+  expect((await organizerActor()).missing.map(textOfMissingItem)).toEqual(['Use two'])
+})
+
 it('empties the draft of a board without topics when its only takeaway is taken back', async () => {
   const { zora, send, say, draft } = await aClosingRound([])
   await say('Clocks drift')

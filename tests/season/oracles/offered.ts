@@ -35,6 +35,13 @@ const offers: Record<string, (viewer: Viewer) => Order | false> = {
       topic !== undefined && { type: 'add-topic-takeaway', topicId: topic.id, text: 'Tea' }
     )
   },
+  'finish a note after closing': (viewer) => {
+    const [topic] = viewer.page.topics
+    return (
+      cameAndClosed(viewer, day) &&
+      topic !== undefined && { type: 'add-line', kind: 'decision', topicId: topic.id, text: 'Tea' }
+    )
+  },
   rate: (viewer) => cameAndClosed(viewer, 7 * day) && { type: 'rate', value: 3 },
   vote: ({ page: { me, voting, topics } }) => {
     const topic = topics.find(({ id, status, hidden }) => status === 'open' && !hidden && !me?.votes.includes(id))

@@ -4,6 +4,7 @@ import { SYSTEM_COMMANDS, type SystemCommand } from '#domains/board/decide/peopl
 import { type BoardEvent, withoutNamesAndTexts } from '#domains/board/model/board-events'
 import { type BoardCommand, boardCommand } from '#domains/board/model/schema'
 import { type Board, newBoard, type Settings } from '#domains/board/model/state'
+import { CLOSING_ROUND_MS } from '#domains/board/rules/after-meeting'
 import type { LogRow } from '#tests/support/board/replay'
 import { type CommandDraft, noon, site } from '#tests/unit/board/boards'
 import { actorOf, commandFor, type Try } from '#tests/unit/board/tries'
@@ -77,6 +78,19 @@ const TO_A_CLOSING_ROUND: Try[] = [
   ...[0, 1, 3].map((who): Try => ({ type: 'set-takeaway', who, pick: 0, passes: 1_000 })),
   { type: 'add-topic-takeaway', who: 1, pick: 1, passes: 1_000 },
 ]
+const TO_LATE_NOTES: Try[] = [
+  ...TO_A_MERGE,
+  { type: 'set-phase', who: 0, pick: 60, passes: 20_000 },
+  ...[0, 1, 3, 4].map((pick): Try => ({ type: 'add-line', who: 1, pick, passes: 1_000 })),
+  { type: 'add-line', who: 1, pick: 0, passes: CLOSING_ROUND_MS },
+]
+const TO_A_REUSED_VOTE: Try[] = [
+  ...TO_A_VOTE,
+  { type: 'vote', who: 1, pick: 0, passes: 1_000 },
+  { type: 'hide', who: 0, pick: 0, passes: 1_000 },
+  { type: 'propose', who: 2, pick: 1, passes: 1_000 },
+  ...[1, 2, 2].map((pick): Try => ({ type: 'vote', who: 1, pick, passes: 1_000 })),
+]
 const TO_A_PAUSE: Try[] = [...TO_A_TOPIC, { type: 'pause-timebox', who: 0, pick: 0, passes: 20_000 }]
 
 /** Three tables, of which the second and third are discussing. */
@@ -139,6 +153,8 @@ export const historyOf = (types: readonly CommandDraft['type'][]): fc.Arbitrary<
           TO_THE_END,
           TO_A_DROP,
           TO_A_CLOSING_ROUND,
+          TO_LATE_NOTES,
+          TO_A_REUSED_VOTE,
           TO_TABLES,
           TO_TABLES,
           TO_TWO_ROUNDS,

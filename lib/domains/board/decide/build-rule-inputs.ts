@@ -8,7 +8,6 @@ import {
   isHiddenUntilVoting,
   isRemovedByModerator,
   votesAreHidden,
-  votesSpent,
 } from '#domains/board/model/state'
 import { tableNumbers, tableStateOf, thumbVoteAtTable } from '#domains/board/model/tables'
 import { introducerOf, topicsMergedInto } from '#domains/board/model/topic-order'
@@ -17,6 +16,7 @@ import { progressOfBoard } from '#domains/board/rules/going-back'
 import { boardSizeOf, remainingLineQuotaOf, remainingTopicQuotaOf } from '#domains/board/rules/limits'
 import { isOnlyActingModerator } from '#domains/board/rules/policy'
 import type { Situation } from '#domains/board/rules/rule-input-types'
+import { votesLeftOf } from '#domains/board/rules/votes'
 
 type Sender = { id: Id; moderator: boolean; byRsvpLink?: boolean }
 
@@ -51,7 +51,7 @@ export function buildSituationForRuleChecks(board: Board, by: Sender): Situation
           hasBoardName: me.hasBoardName,
           removed: me.removedAt !== null,
           table: me.table,
-          votesLeft: settings.votesEach - votesSpent(board, by.id),
+          votesLeft: votesLeftOf(board, by.id),
           votesMoved: me.votesMoved,
           topicsLeft: remainingTopicQuotaOf(board, by.id, by.moderator),
           linesLeft: remainingLineQuotaOf(board, by.id, by.moderator),

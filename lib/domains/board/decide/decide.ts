@@ -44,6 +44,7 @@ import {
 import { anonymizeParticipants, removeParticipant, removeTopic } from './anonymize-and-remove-people.ts'
 import { markAttended } from './attendance.ts'
 import { buildSituationForRuleChecks } from './build-rule-inputs.ts'
+import { castVote } from './cast-vote.ts'
 import { closeLeftOpenBoard } from './close-left-open.ts'
 import {
   decideTimebox,
@@ -319,7 +320,7 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
       return [{ type: 'guest-renamed', participantId, name: command.name, at }]
 
     case 'vote':
-      return [{ type: 'voted', topicId: command.topicId, participantId, at }]
+      return castVote(board, command.topicId, participantId, at)
     case 'unvote':
       return [{ type: 'unvoted', topicId: command.topicId, participantId, at }]
     case 'set-done':

@@ -5,6 +5,7 @@ import { tableNumberOf, thumbVoteAtTable } from '#domains/board/model/tables'
 import { countRemovedTopics, remainingLineQuotaOf } from '#domains/board/rules/limits'
 import { moderatesThisBoard, seesCode, type ViewKind, viewKind } from '#domains/board/rules/policy'
 import { boardAsSeatKnowsIt } from '#domains/board/rules/seat'
+import { votesLeftOf } from '#domains/board/rules/votes'
 import type { Identity } from '#domains/board/store/identities'
 import { ownChathamHouseItemIds } from '#domains/board/view/chatham-house'
 import { hiddenTextsCacheKey } from '#domains/board/view/hidden-texts'
@@ -150,6 +151,7 @@ export class Reader {
             .map((topic) => topic.id)
             .join(),
           remainingLineQuotaOf(board, id, moderator),
+          votesLeftOf(board, id),
           hiddenTextsCacheKey(board, id),
           secretTopicsCacheKey(board, id),
           ownChathamHouseItemIds(board, id).join(),

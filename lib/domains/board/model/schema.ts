@@ -205,7 +205,7 @@ export const boardCommand = z.discriminatedUnion(
         text: oneLine(tField('The takeaway')),
         ...sinceStartOver,
       })
-      .describe('Adds a takeaway to a discussed topic, for a day after closing. On an open board, use `add-line`.'),
+      .describe('Adds a takeaway to a discussed topic, for a day after closing.'),
     z.strictObject({ id, type: z.literal('change-name'), name: participantName }),
 
     topicCommand('vote').describe('Refused with `votes-moved` once a guest’s votes have moved to their RSVP.'),
@@ -311,7 +311,8 @@ export const boardCommand = z.discriminatedUnion(
         ...sinceStartOver,
       })
       .refine(linkHasUrl, MISSING_URL)
-      .refine(onlyActionsAreAssigned, NOT_AN_ACTION),
+      .refine(onlyActionsAreAssigned, NOT_AN_ACTION)
+      .describe('Also works for a day after closing.'),
     z
       .strictObject({ id, lineId: id, type: z.literal('edit-line'), kind: lineKind, text: lineText, ...assigned })
       .refine(linkHasUrl, MISSING_URL)

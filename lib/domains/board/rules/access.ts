@@ -103,7 +103,7 @@ const ACCESS = {
   // Not logged: it is so frequent that it would always be the action that Undo reverts.
   'call-on': { by: 'table' },
 
-  'add-line': { by: 'participants' },
+  'add-line': { by: 'participants', closed: true },
   'edit-line': { by: 'participants', locksEvent: true },
   'remove-line': { by: 'participants', closed: true, resting: true, locksEvent: true },
 

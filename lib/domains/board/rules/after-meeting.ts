@@ -8,7 +8,7 @@ import { checkNotHidden } from './timebox.ts'
 /** How long a meeting can be rated after its board closed, in ms. */
 export const RATING_PERIOD_MS = 7 * dayMs
 
-/** How long after closing people can add or change a takeaway, in ms. */
+/** How long after closing people can add a note, and add or change a takeaway, in ms. */
 export const CLOSING_ROUND_MS = dayMs
 
 /** Whether a topic remains for the next meeting: it was not discussed, merged or removed. */
@@ -100,7 +100,7 @@ export function checkRemoveLineAfterClosing(
   return checkClosingRoundOpen(board, now) ? 'board-closed' : checkNotHidden(line)
 }
 
-function checkRoomForLine({ me, shown }: Situation): RefusalCode | null {
+export function checkRoomForLine({ me, shown }: Situation): RefusalCode | null {
   return me && me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'
 }
 

@@ -7,9 +7,11 @@ import { accessTo } from './access.ts'
 import {
   checkAddTopicTakeaway,
   checkChangeOwnTakeaway,
+  checkClosingRoundOpen,
   checkDropOrCarryOverTopic,
   checkRateMeeting,
   checkRemoveLineAfterClosing,
+  checkRoomForLine,
   checkSetTakeaway,
   editsOnlyTitle,
   isUndiscussedTopic,
@@ -161,7 +163,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
       return checkCallOnSpeaker(situation, command)
 
     case 'add-line':
-      return checkAddLine(situation, command)
+      return checkAddLine(situation, command, now)
     case 'edit-line':
       return checkChangeLine(situation, command)
     case 'remove-line':
@@ -204,11 +206,13 @@ function checkPropose({ proposing, me, shown }: Situation): RefusalCode | null {
 
 type LineCommand<T> = Extract<BoardCommand, { type: T }>
 
-function checkAddLine(situation: Situation, command: LineCommand<'add-line'>): RefusalCode | null {
-  const { topic, me, shown } = situation
-  if (!topic(command.topicId)) return 'no-such-topic'
-  if ((me?.linesLeft ?? 0) <= 0) return 'too-many-lines'
-  return checkAssignee(situation, command.ownerId) ?? checkBoardCapacity('lines', shown, me?.guest === true)
+/** A note from the last minute may arrive after the closing, so the board takes one for as long as a takeaway. */
+function checkAddLine(situation: Situation, command: LineCommand<'add-line'>, now: Instant): RefusalCode | null {
+  const tooLate = situation.stage === 'closed' ? checkClosingRoundOpen(situation, now) : null
+  if (tooLate) return tooLate
+  if (!situation.topic(command.topicId)) return 'no-such-topic'
+
+  return checkAssignee(situation, command.ownerId) ?? checkRoomForLine(situation)
 }
 
 function checkAssignee({ person }: Situation, ownerId: Id | null | undefined): RefusalCode | null {

@@ -1,6 +1,6 @@
 import type { RefusalCode } from '#domains/board/model/refusals'
 import type { BoardCommand } from '#domains/board/model/schema'
-import { type Board, findTopic, type Id, type Settings, votesSpent } from '#domains/board/model/state'
+import { type Board, findTopic, type Id, type Settings, type TopicStatus, votesSpent } from '#domains/board/model/state'
 import type { Situation } from './rule-input-types.ts'
 import { checkNotHidden } from './timebox.ts'
 
@@ -50,6 +50,35 @@ function arePaperVotesWithinLimits(
   const all = [...votes.values()].reduce((sum, count) => sum + count, 0)
   const most = settings.stacking ? voters * settings.votesEach : voters
   return all <= voters * settings.votesEach && [...votes.values()].every((count) => count <= most)
+}
+
+type VotedTopic = { id: Id; status: TopicStatus; position: number; hidden?: boolean }
+
+/**
+ * The votes that a person can use elsewhere because their topics are hidden, as one topic id each. They stay where they
+ * are until the person has no others, so restoring a topic has nothing to repair. The first is used first.
+ * @param voted - the topic of each of the person's votes
+ */
+export function reusableVotesOf(voted: readonly (VotedTopic | undefined)[]): Id[] {
+  return voted
+    .flatMap((topic) => (topic?.hidden && topic.status !== 'discussed' ? topic : []))
+    .toSorted((a, b) => a.position - b.position)
+    .map(({ id }) => id)
+}
+
+export function reusableVotesOnBoard(board: Pick<Board, 'ballots' | 'topics'>, participantId: Id): Id[] {
+  const ballot = [...(board.ballots.get(participantId) ?? [])]
+  return reusableVotesOf(ballot.flatMap(([topicId, votes]) => Array(votes).fill(findTopic(board, topicId))))
+}
+
+/** How many more votes a participant can cast. */
+export function votesLeftOf(board: Pick<Board, 'ballots' | 'topics' | 'settings'>, participantId: Id): number {
+  return board.settings.votesEach - votesSpent(board, participantId) + reusableVotesOnBoard(board, participantId).length
+}
+
+/** The hidden topic that loses a vote if the person casts another. Undefined while they have votes that are on no topic. */
+export function topicThatLosesVote(reusable: readonly Id[], votesLeft: number): Id | undefined {
+  return votesLeft > reusable.length ? undefined : reusable[0]
 }
 
 /** All votes of a participant, including those on discussed topics. */

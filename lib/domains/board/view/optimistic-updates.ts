@@ -12,6 +12,7 @@ import { countUndiscussedTopics, editedTextOf } from '#domains/board/rules/after
 import type { Progress } from '#domains/board/rules/going-back'
 import type { Situation } from '#domains/board/rules/rule-input-types'
 import { refusalOfCommand } from '#domains/board/rules/rules'
+import { reusableVotesOf, topicThatLosesVote } from '#domains/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import { withClosingRound } from './patch.ts'
 import { secretText } from './secret-topics.ts'
@@ -42,9 +43,21 @@ export function applyPendingCommands(
 ): ClientState {
   return pending.reduce<ClientState>(
     (state, command) =>
-      refusalOfCommand(buildSituationFromView(state), command, now) ? state : applyOptimistically(state, command),
+      refusalOfCommand(buildSituationFromView(state), command, now)
+        ? state
+        : withReusableVotesRecounted(state, applyOptimistically(state, command)),
     { view, me },
   )
+}
+
+function reusableVotesInView({ view, me }: ClientState): Id[] {
+  return reusableVotesOf(me?.votes.map((topicId) => view.topics.find(({ id }) => id === topicId)) ?? [])
+}
+
+/** `applyOptimistically` counts every vote as spent. Those on hidden topics aren't, and several commands change them. */
+function withReusableVotesRecounted(before: ClientState, after: ClientState): ClientState {
+  const gained = reusableVotesInView(after).length - reusableVotesInView(before).length
+  return after.me && gained !== 0 ? { ...after, me: { ...after.me, votesLeft: after.me.votesLeft + gained } } : after
 }
 
 export function viewerTableOf({ view, me }: ClientState): number | null {
@@ -135,16 +148,13 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
 
   switch (command.type) {
     case 'vote': {
-      const next = { ...me, votes: [...me.votes, command.topicId], votesLeft: me.votesLeft - 1 }
-      return { me: next, view: withVoteCountChanged(view, command.topicId, 1) }
+      const loserId = topicThatLosesVote(reusableVotesInView(state), me.votesLeft)
+      const freed = loserId ? withoutOwnVote(view, me, loserId) : { view, me }
+      const next = { ...me, votes: [...freed.me.votes, command.topicId], votesLeft: freed.me.votesLeft - 1 }
+      return { me: next, view: withVoteCountChanged(freed.view, command.topicId, 1) }
     }
-    case 'unvote': {
-      const votes = me.votes.toSpliced(me.votes.lastIndexOf(command.topicId), 1)
-      return {
-        me: { ...me, votes, votesLeft: me.votesLeft + 1 },
-        view: withVoteCountChanged(view, command.topicId, -1),
-      }
-    }
+    case 'unvote':
+      return withoutOwnVote(view, me, command.topicId)
     case 'set-done':
       return { me: { ...me, done: command.done }, view }
     case 'rate':
@@ -239,6 +249,11 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
 /** The commands whose effect appears only after the server confirms them. All others appear at once, even offline. */
 type NotOptimistic = LoggedCommand['type'] | 'carry-in' | 'undo' | 'call-on' | 'change-name'
 const unchanged = (state: ClientState, _command: { type: NotOptimistic }): ClientState => state
+
+function withoutOwnVote(view: BoardView, me: Me, topicId: Id): { view: BoardView; me: Me } {
+  const votes = me.votes.toSpliced(me.votes.lastIndexOf(topicId), 1)
+  return { me: { ...me, votes, votesLeft: me.votesLeft + 1 }, view: withVoteCountChanged(view, topicId, -1) }
+}
 
 function withTakeaway(view: BoardView, me: Me, command: { id: Id; text: string }): ClientState {
   const takeaway = { id: me.takeaway?.id ?? command.id, text: command.text }

@@ -226,7 +226,7 @@ const me = z.strictObject({
   removed: z.boolean(),
   votes: z.array(id).describe('A topic id for each of their votes, in order of `position`.'),
   votesMoved: flag.describe('This guest’s votes moved to the person who confirmed their RSVP. They get no new ones.'),
-  votesLeft: count.describe('Votes on discussed topics can be used again.'),
+  votesLeft: count.describe('Votes on discussed or hidden topics can be used again.'),
   released: z
     .array(z.strictObject({ topicId: id, intoId: id, votes: count }))
     .describe('The votes that they got back when topics were merged.'),

@@ -1,8 +1,9 @@
 import { undoableActionId } from '#domains/board/evolve/undo'
-import { type Board, findClosingTakeaway, type Id, votesAreHidden, votesSpent } from '#domains/board/model/state'
+import { type Board, findClosingTakeaway, type Id, votesAreHidden } from '#domains/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#domains/board/model/tables'
 import { boardSizeOf, remainingLineQuotaOf, remainingTopicQuotaOf } from '#domains/board/rules/limits'
 import { seesNotes, tookPart, type ViewKind } from '#domains/board/rules/policy'
+import { votesLeftOf } from '#domains/board/rules/votes'
 import { ownChathamHouseItemIds } from './chatham-house.ts'
 import { ownHiddenTextsOf } from './hidden-texts.ts'
 import { viewClosingRound, viewLines } from './lines.ts'
@@ -88,7 +89,7 @@ export function privateViewOfParticipant(
     removed: participant.removedAt !== null,
     votes,
     ...(participant.votesMoved && { votesMoved: true }),
-    votesLeft: participant.votesMoved ? 0 : Math.max(0, board.settings.votesEach - votesSpent(board, participantId)),
+    votesLeft: participant.votesMoved ? 0 : Math.max(0, votesLeftOf(board, participantId)),
     released: votesRefundedByMerges(board, participantId),
     done: participant.done,
     topicsLeft: remainingTopicQuotaOf(board, participantId, moderator),

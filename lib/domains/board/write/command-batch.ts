@@ -234,8 +234,8 @@ export class CommandBatch {
     const { stage, settings } = this.#board
     if (type === 'take-over') return this.#over && isPrivate(settings)
 
-    const addsTakeaway = type === 'set-takeaway' || type === 'add-topic-takeaway'
-    return addsTakeaway && stage === 'closed' && settings.notesHidden
+    const addsLine = type === 'set-takeaway' || type === 'add-topic-takeaway' || type === 'add-line'
+    return addsLine && stage === 'closed' && settings.notesHidden
   }
 
   /** Decides a command that the site sends itself, such as a timer's, rather than a participant. */

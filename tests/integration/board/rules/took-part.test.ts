@@ -145,6 +145,9 @@ it('gives an early discussion no right to the meeting, and no place in its count
   expect(await Promise.all([absent, returning, newcomer].map(reads))).toEqual([false, true, true])
   expect(codeOf(await run(absent, id, { type: 'set-takeaway', text: 'Not there' }))).toBe('did-not-take-part')
   expect(codeOf(await run(absent, id, { type: 'add-topic-takeaway', topicId, text: 'No' }))).toBe('did-not-take-part')
+  expect(codeOf(await run(absent, id, { type: 'add-line', topicId, kind: 'note', text: 'No' }))).toBe(
+    'did-not-take-part',
+  )
   expect(await countAttendance(db(), id)).toBe(2)
 })
 

@@ -18,6 +18,7 @@ import {
   thumbVoteAtTable,
 } from '#domains/board/model/tables'
 import { countVotes } from '#domains/board/model/topic-order'
+import { CLOSING_ROUND_MS } from '#domains/board/rules/after-meeting'
 import { viewKind } from '#domains/board/rules/policy'
 import { withOwnAuthorship } from '#domains/board/view/chatham-house'
 import { applyPendingCommands, checkCommandInBrowser } from '#domains/board/view/optimistic-updates'
@@ -116,6 +117,42 @@ describe('after any history', () => {
     })
   })
 
+  it('a note joins its topic, or the one that this was merged into, until a day after the closing', async () => {
+    const reached = new Set<string>()
+    await always((step) => {
+      const { before, after, command, events, now } = step
+      if (command.type !== 'add-line') return
+
+      const isLate = before.closedAt !== null
+      const isTooLate = isLate && now - (before.closedAt ?? 0) > CLOSING_ROUND_MS
+      const refusal = decidedCode(step)
+      expect(refusal).not.toBe('board-closed')
+      if (isTooLate) expect(events).toBeNull()
+      else expect(refusal).not.toBe('closing-round-over')
+      if (refusal === 'closing-round-over') reached.add('too late')
+      if (!events) return
+
+      const intoId = before.topics.get(command.topicId)?.mergedInto
+      const shown = viewBoard(after, 'moderator').lines.filter(({ id }) => id === command.id)
+      expect(shown).toMatchObject([{ topicId: intoId ?? command.topicId, kind: command.kind }])
+      reached.add(`${isLate ? 'late' : 'in time'}${intoId ? ', merged' : ''}`)
+    })
+    expect([...reached].sort()).toEqual(['in time', 'in time, merged', 'late', 'late, merged', 'too late'])
+  })
+
+  it('a vote is taken from a hidden topic only if its voter has no other', async () => {
+    let reused = 0
+    await always(({ before, command, events, by }) => {
+      if (command.type !== 'vote' || !events || 'system' in by) return
+
+      const losers = events.flatMap((event) => (event.type === 'unvoted' && before.topics.get(event.topicId)) || [])
+      const hadNoOther = votesSpent(before, by.id) === before.settings.votesEach
+      expect(losers.map(({ hidden }) => hidden)).toEqual(hadNoOther ? [true] : [])
+      reused += losers.length
+    })
+    expect(reused).toBeGreaterThan(3)
+  })
+
   it('each table discusses at most one topic, and no topic is at two tables', async () => {
     await always(({ after }) => {
       const discussed = [...after.topics.values()].filter((topic) => topic.status === 'discussing')
@@ -211,7 +248,7 @@ describe('after any history', () => {
     })
   })
 
-  it('a closed board changes only in ratings, takeaways, privacy, names, hidden words, topics to carry over, its deputy, who joins or is let in, and by undo or reopening', async () => {
+  it('a closed board changes only in ratings, late notes, takeaways, privacy, names, hidden words, topics to carry over, its deputy, who joins or is let in, and by undo or reopening', async () => {
     const resultOf = (board: Board) => new Map([...countVotes(board)].map(([id, { all }]) => [id, all]))
     const bare = (board: Board, answerId: string | null = null) => ({
       ...board,
@@ -233,7 +270,7 @@ describe('after any history', () => {
         'clear-attendance',
         'note-cancellation',
       ].includes(command.type)
-      const answerId = command.type === 'add-topic-takeaway' ? command.id : null
+      const answerId = ['add-line', 'add-topic-takeaway'].includes(command.type) ? command.id : null
       const line = command.type === 'remove-line' ? before.lines.get(command.lineId) : undefined
       const takenBackId = line && 'id' in by && line.authorId === by.id ? line.id : null
       if (!aboutPeople) expect(bare(after, answerId ?? takenBackId)).toEqual(bare(before, takenBackId))
@@ -265,7 +302,8 @@ describe('the browser', () => {
         Math.max(step.now, step.before.lastAt),
       )
       const decided = step.events ? 'accepted' : (decidedCode(step) ?? '')
-      // Only the server knows about hidden votes, how long no moderator has been connected, and what an undo restores.
+      // The page's rules don't know of hidden votes, the event's time, how long no moderator has been connected, or what an
+      // undo restores.
       const serverOnly =
         FOR_THE_SERVER.has(decided) ||
         (command.type === 'take-over' && decided === 'guests-do-not-moderate') ||
@@ -283,6 +321,8 @@ describe('the browser', () => {
       if (step.events.some(({ type }) => type === 'topic-unmerged')) return
       // A member who also wrote a takeaway as a guest has two, and only the server knows of the earlier one.
       if (command.type === 'remove-takeaway' && findClosingTakeaway(after, by.id)) return
+      // Only the server knows that a voter has canceled, and that their votes don't count.
+      if (['vote', 'unvote'].includes(command.type) && after.participants.get(by.id)?.hadCanceled) return
       const shown = applyPendingCommands(seen.shown, seen.me, [command as BoardCommand], step.now)
       if (shown.view === seen.shown && shown.me === seen.me) {
         expect(AT_ONCE).not.toContain(command.type)
@@ -348,6 +388,7 @@ describe('the browser', () => {
 })
 
 const FOR_THE_SERVER = new Set([
+  'too-late-to-start-over',
   'taken-already',
   'no-such-earlier-topic',
   'votes-cast',

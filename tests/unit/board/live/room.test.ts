@@ -97,6 +97,16 @@ describe('a kind of view without readers', () => {
   })
 })
 
+it('tells a voter that their vote is free once its topic is hidden', () => {
+  const voted = act(withTopics(), by('ana'), { type: 'vote', topicId: 'tea' })
+  const room = roomWith(voted)
+  const ana = enter(room, 'ana')
+  expect(ana.sent()).not.toContain('"votesLeft":3')
+
+  told(room, act(voted, by('mo'), { type: 'hide', what: 'topic', targetId: 'tea' }))
+  expect(ana.sent()).toContain('"votesLeft":3')
+})
+
 it('does not report a missing moderator while one is connected here', () => {
   const room = roomWith(aBoard())
   const ana = enter(room, 'ana')

@@ -32,15 +32,12 @@ describe('a topic’s takeaway on a closed board', () => {
     expect(texts(board)).toEqual(['Brew'])
   })
 
-  it('is taken for a day after closing, unlike any other note', () => {
+  it('is taken for a day after closing', () => {
     const last = noon + CLOSING_ROUND_MS
 
     expect(answer(discussingTea(), ana, green)).toBe('not-closed')
     expect(answer(closed(), ana, green, last)).toHaveLength(1)
     expect(answer(closed(), ana, green, last + 1)).toBe('closing-round-over')
-    expect(answer(closed(), ana, { type: 'add-line', topicId: 'tea', kind: 'takeaway', text: 'Green' })).toBe(
-      'board-closed',
-    )
   })
 
   it('needs a topic that was discussed and is not hidden', () => {

@@ -104,7 +104,7 @@ const talking = ['ana', 'bo'].reduce(
 )
 const voting = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'voting' })
 const stacking = act(withTopics(aBoard({ stacking: true })), by('mo'), { type: 'set-phase', phase: 'voting' })
-const tea = { topicId: 'tea', title: 'Tea', isUnavailable: false }
+const tea = { topicId: 'tea', title: 'Tea' }
 const inDialog = { close: () => undefined }
 
 it('sends one command for a double click, whose second half may hit what has taken its place', () => {

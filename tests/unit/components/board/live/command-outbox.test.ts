@@ -5,21 +5,17 @@ import {
   type PendingCommand,
   type SendResult,
 } from '#components/board/live/command-outbox.ts'
+import { createCommandStorage } from '#components/board/live/command-storage.ts'
 import type { BoardCommand } from '#domains/board/model/schema'
+import { aStorage } from '#tests/unit/components/board/support/tab-storage'
 
 const vote = (id: string): BoardCommand => ({ id, type: 'vote', topicId: 'tea' })
 const saved = (version: number): SendResult => ({ kind: 'saved', version })
 const again = (afterMs: number | null = null): SendResult => ({ kind: 'again', afterMs })
 
-/** A storage that two successive outboxes can share. */
-function aStorage(): NonNullable<OutboxOptions['storage']> {
-  const items = new Map<string, string>()
-  return {
-    getItem: (key) => items.get(key) ?? null,
-    setItem: (key, text) => void items.set(key, text),
-    removeItem: (key) => void items.delete(key),
-  }
-}
+/** The storage of one viewer's page. `who` is null for a visitor. */
+const storageOf = (who: () => string | null = () => 'ana') =>
+  createCommandStorage('board', () => [who()].flatMap((id) => (id ? { id, isSignedIn: false } : [])))
 
 function anOutbox(answers: SendResult[], more: Partial<OutboxOptions> = {}) {
   const sent: string[] = []
@@ -36,16 +32,23 @@ function anOutbox(answers: SendResult[], more: Partial<OutboxOptions> = {}) {
     },
     onRefused: (_item, { code }) => void refused.push(code),
     onSaved: () => undefined,
-    storage: aStorage(),
-    keys: () => ['board 1'],
+    storage: storageOf(),
     ...more,
   })
   return { outbox, sent, refused, states: () => shown.map(({ state }) => state) }
 }
 
 describe('the outbox', () => {
-  beforeEach(() => void vi.useFakeTimers())
-  afterEach(() => void vi.useRealTimers())
+  beforeEach(() => {
+    vi.useFakeTimers()
+    vi.stubGlobal('window', {})
+    vi.stubGlobal('localStorage', aStorage())
+    vi.stubGlobal('sessionStorage', aStorage())
+  })
+  afterEach(() => {
+    vi.useRealTimers()
+    vi.unstubAllGlobals()
+  })
 
   it('sends commands one after another, in order', async () => {
     const { outbox, sent, states } = anOutbox([])
@@ -60,13 +63,12 @@ describe('the outbox', () => {
 
   it('stores a command before it is shown, and sends it only then', async () => {
     const { promise, resolve } = Promise.withResolvers<void>()
-    const keep = aStorage()
-    const { outbox, sent, states } = anOutbox([], { waitForPaint: () => promise, storage: keep })
+    const { outbox, sent, states } = anOutbox([], { waitForPaint: () => promise })
     outbox.start()
     const done = outbox.add(vote('a'), 'x')
     await vi.advanceTimersByTimeAsync(1_000)
     expect([states(), sent]).toEqual([['waiting'], []])
-    expect(keep.getItem('board 1')).toContain('"a"')
+    expect(anOutbox([]).outbox.list()).toMatchObject([{ command: { id: 'a' } }])
     resolve()
     expect(await done).toEqual({ ok: true })
     expect(sent).toEqual(['a'])
@@ -111,13 +113,11 @@ describe('the outbox', () => {
   })
 
   it('shows at the top of the board why a command of the previous page was refused, since its place may be gone', async () => {
-    const keep = aStorage()
-    const first = anOutbox([], { storage: keep })
+    const first = anOutbox([])
     void first.outbox.add(vote('a'), 'propose dialog')
     const no: SendResult = { kind: 'refused', refusal: { code: 'no-votes-left', message: 'None left.' } }
     const places: string[] = []
     const { outbox } = anOutbox([no, no], {
-      storage: keep,
       onRefused: ({ place }) => {
         places.push(place)
         return false
@@ -150,33 +150,48 @@ describe('the outbox', () => {
   })
 
   it("gives no one else's unsent commands to a person, and stores none for unknown visitors", async () => {
-    const keep = aStorage()
     let who: string | null = null
-    const keys = () => (who ? [`board 1 ${who}`] : [])
-    const before = anOutbox([again(60_000)], { storage: keep, keys })
+    const before = anOutbox([again(60_000)], { storage: storageOf(() => who) })
     before.outbox.start()
     void before.outbox.add(vote('a'), 'x')
     await vi.advanceTimersByTimeAsync(5)
-    expect(anOutbox([], { storage: keep, keys }).outbox.list()).toEqual([])
+    expect(anOutbox([], { storage: storageOf(() => who) }).outbox.list()).toEqual([])
     who = 'ana'
     void before.outbox.add(vote('b'), 'x')
     before.outbox.stop()
-    const left = (name: string) => anOutbox([], { storage: keep, keys: () => [`board 1 ${name}`] }).outbox.list()
+    const left = (name: string) => anOutbox([], { storage: storageOf(() => name) }).outbox.list()
     expect([left('bo').length, left('ana').map(({ command }) => command.id)]).toEqual([0, ['a', 'b']])
   })
 
   it('continues with unsaved commands after a reload', async () => {
-    const keep = aStorage()
-    const before = anOutbox([saved(1), again(60_000)], { storage: keep })
+    const before = anOutbox([saved(1), again(60_000)])
     before.outbox.start()
     void before.outbox.add(vote('a'), 'x')
     void before.outbox.add(vote('b'), 'x')
     await vi.advanceTimersByTimeAsync(5)
     before.outbox.stop()
-    const after = anOutbox([], { storage: keep })
+    const after = anOutbox([])
     expect(after.outbox.list().map(({ command, state }) => [command.id, state])).toEqual([['b', 'waiting']])
     after.outbox.start()
     await vi.advanceTimersByTimeAsync(5)
-    expect([after.sent, keep.getItem('board 1')]).toEqual([['b'], null])
+    expect([after.sent, Object.keys(localStorage)]).toEqual([['b'], []])
+  })
+
+  it('keeps votes and other commands in their order over a reload, and leaves another tab’s votes alone', async () => {
+    const [one, other] = [anOutbox([]), anOutbox([])]
+    void one.outbox.add(vote('a'), 'x')
+    await vi.advanceTimersByTimeAsync(1)
+    void one.outbox.add({ id: 'b', type: 'set-done', done: true }, 'x')
+    await vi.advanceTimersByTimeAsync(1)
+    void one.outbox.add(vote('c'), 'x')
+
+    const ownTab = sessionStorage
+    vi.stubGlobal('sessionStorage', aStorage())
+    other.outbox.start()
+    await other.outbox.add(vote('d'), 'x')
+    vi.stubGlobal('sessionStorage', ownTab)
+
+    const { outbox } = anOutbox([])
+    expect(outbox.list().map(({ command }) => command.id)).toEqual(['a', 'b', 'c'])
   })
 })

@@ -151,7 +151,7 @@ it.each([
 
 it.each([
   ['not-voting', 'Your vote came too late, so it didn’t count.'],
-  ['no-votes-left', 'From the server'],
+  ['no-votes-left', 'Your vote didn’t count. From the server'],
 ])('after the server refuses a vote with %s, says: %s', async (code, message) => {
   const refusal = () => Response.json({ code, title: 'From the server' }, { status: 409 })
   aBrowser((body) => (body ? refusal() : boardFor('ana')))
@@ -160,6 +160,18 @@ it.each([
 
   await run({ type: 'vote', topicId: 'tea' }, 'board')
   expect(store.get().refusals.board).toMatchObject({ code, message })
+})
+
+it('sends a command again if the connection breaks off within a refusal', async () => {
+  const brokenOff = () => new ReadableStream({ start: (stream) => stream.error(new TypeError('Network error')) })
+  const headers = { 'content-type': 'application/problem+json' }
+  aBrowser((body) => (body ? new Response(brokenOff(), { status: 409, headers }) : boardFor('ana')))
+  const { run, store, start } = aPage('ana')
+  stopPage = start()
+
+  void run({ type: 'vote', topicId: 'tea' }, 'board')
+  await expect.poll(() => store.get().stuck).toBe(true)
+  expect(store.get().refusals).toEqual({})
 })
 
 it('says what is wrong with a field of a refused text, since Not saved marks none', async () => {
@@ -328,7 +340,7 @@ it('does not count a late thumb in the next Roman vote', async () => {
 })
 
 it('keeps unsent commands of a member who has not joined yet for that person only, also after joining', async () => {
-  const { items } = aBrowser(() => {
+  aBrowser(() => {
     throw new TypeError('Failed to fetch')
   })
   const pageOf = (personId: string, me: Id | null = null) => {
@@ -355,8 +367,9 @@ it('keeps unsent commands of a member who has not joined yet for that person onl
   stop()
   expect([left('another-ana'), left('person-ana'), left('person-ana', 'ana')]).toEqual([[], ['vote'], ['vote']])
   // Stored before Ana signed in, when the page only knew the participant's id.
-  items.set('board board ana', items.get('board board person-ana') ?? '')
-  items.delete('board board person-ana')
+  const [key = ''] = Object.keys(localStorage)
+  localStorage.setItem(key.replace('person-ana', 'ana'), localStorage.getItem(key) ?? '')
+  localStorage.removeItem(key)
   expect([left('another-ana'), left('person-ana', 'ana')]).toEqual([[], ['vote']])
 })
 

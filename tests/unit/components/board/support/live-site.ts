@@ -24,6 +24,8 @@ export class LiveSite {
   /** The participant whom the browser's cookies name. Mo moderates. */
   who: string | null
   viewer: Viewer
+  /** While this is true, the browser's commands are lost. */
+  isOffline = false
   /** The types of the commands that the browser has sent. */
   readonly received: string[] = []
   readonly #meeting: Meeting
@@ -140,6 +142,8 @@ export class LiveSite {
   }
 
   async #answer(sent: BoardCommand): Promise<SendResult> {
+    if (this.isOffline) return { kind: 'again', afterMs: null }
+
     this.received.push(sent.type)
     await this.#held.commands
 

@@ -105,7 +105,7 @@ it('starts the closing round with a begun answer, also after a reload, and then 
 
   expect(nameOf(field(question))).toBe('What should we remember? Naps')
   expect(site.lines).toEqual(['tea: Black wins', 'tea: Green wins'])
-  expect(site.received).toEqual(['add-topic-takeaway'])
+  expect(site.received).toEqual(['add-line'])
 })
 
 it('keeps skipped questions as strips, also after a reload', async () => {

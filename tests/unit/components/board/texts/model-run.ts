@@ -10,7 +10,7 @@ type Meant = { kind: FieldKind; topicId?: string; startOverCount: number }
 const commandTypesOf: Record<FieldKind, BoardCommand['type'][]> = {
   topic: ['propose'],
   note: ['add-line'],
-  answer: ['add-line', 'add-topic-takeaway'],
+  answer: ['add-line'],
   takeaway: ['set-takeaway'],
   'topic edit': ['edit-topic'],
   'note edit': ['edit-line'],
@@ -28,6 +28,8 @@ export class ModelRun {
   readonly site: ModelSite
   readonly words = new Map<string, Meant>()
   #tabs: ModelTab[] = []
+  /** Which topic went into which. It stays, also if removing that one separates them again. */
+  readonly #merges: [from: string, into: string][] = []
 
   constructor(who: 'ana' | 'bo') {
     vi.setSystemTime(noon)
@@ -160,6 +162,19 @@ export class ModelRun {
     })
   }
 
+  /** Puts the running topic back on the list, merges it into another, and starts that one. */
+  async mergeTopic(choice: number): Promise<void> {
+    const topicId = this.site.board.current?.topicId
+    const intoId = pick(this.#topicIds('open'), choice)
+    if (!topicId || !intoId) return
+
+    await pass(200, () => {
+      for (const type of ['park-topic', 'unpark-topic'] as const) this.site.moderate({ type, topicId })
+      if (this.site.moderate({ type: 'merge-topics', topicId, intoId })) this.#merges.push([topicId, intoId])
+      this.site.moderate({ type: 'start-topic', topicId: intoId })
+    })
+  }
+
   async startOver(): Promise<void> {
     await pass(200, () => this.site.moderate({ type: 'start-over' }))
   }
@@ -204,7 +219,11 @@ export class ModelRun {
 
       for (const { command, startOverCount } of saves) {
         expect(commandTypesOf[meant.kind], `what ${word} is saved as`).toContain(command.type)
-        if (meant.topicId) expect(command, `where ${word} is saved`).toMatchObject({ topicId: meant.topicId })
+        const topicIds = [
+          meant.topicId,
+          ...this.#merges.flatMap(([from, into]) => (from === meant.topicId ? into : [])),
+        ]
+        if (meant.topicId) expect(topicIds, `where ${word} is saved`).toContain('topicId' in command && command.topicId)
         if (!meant.kind.startsWith('topic'))
           expect(startOverCount, `the times that the board had started over for ${word}`).toBe(meant.startOverCount)
       }

@@ -2,20 +2,7 @@ import { expect, it } from 'vitest'
 import { discussingTea, eventTomorrow, withTopics } from '#tests/unit/board/boards'
 import { refusalWords } from '#tests/unit/components/board/support/live-site'
 import { notSaved, openBoard, takeawayLabel, topicLabel } from '#tests/unit/components/board/support/open-board'
-import {
-  click,
-  field,
-  fill,
-  find,
-  nameOf,
-  names,
-  press,
-  pressKey,
-  send,
-  text,
-  texts,
-  type,
-} from '#tests/unit/components/board/support/page'
+import { click, field, fill, find, names, pressKey, send, text, texts } from '#tests/unit/components/board/support/page'
 import { wait } from '#tests/unit/components/board/support/pass'
 
 // Every text that the server refuses comes back, once.
@@ -45,19 +32,21 @@ it('keeps a refused takeaway, which is back in its field after a reload', async 
   expect(notSaved()).toEqual([])
 })
 
-/** Ana's notes “Green” and “White” reach the server only after the board has closed. */
-async function twoLateNotes() {
+/** Ana's notes “Green” and “White” reach the server only after their topic is removed. */
+async function twoRefusedNotes() {
   const { site, reload } = await openBoard('ana', discussingTea())
   const resume = site.hold('commands')
   for (const note of ['Green', 'White']) await send('Add a note to Tea', note)
+  await site.moderate({ type: 'finish-topic' })
+  await site.moderate({ type: 'remove-topic', topicId: 'tea' })
   await site.moderate({ type: 'set-phase', phase: 'closed' })
   await resume()
   return { site, reload }
 }
 
-it('keeps the notes that were on their way at the closing, also after a reload', async () => {
-  const { reload } = await twoLateNotes()
-  const both = ['Green', 'White'].map((note) => expect.stringMatching(`${note}.*This board is closed`))
+it('keeps the notes that were on their way when their topic was removed, also after a reload', async () => {
+  const { reload } = await twoRefusedNotes()
+  const both = ['Green', 'White'].map((note) => expect.stringMatching(`${note}.*no longer on the board`))
   expect(notSaved()).toEqual(both)
 
   await reload()
@@ -67,7 +56,7 @@ it('keeps the notes that were on their way at the closing, also after a reload',
 })
 
 it('doesn’t take a takeaway for a refused note with the same words', async () => {
-  const { site } = await twoLateNotes()
+  const { site } = await twoRefusedNotes()
   await fill(takeawayLabel, 'Green')
   await fill(takeawayLabel, 'White')
   expect(notSaved()).toHaveLength(2)
@@ -79,26 +68,12 @@ it('doesn’t take a takeaway for a refused note with the same words', async () 
 })
 
 it('spares the next text at a second press on Discard', async () => {
-  await twoLateNotes()
+  await twoRefusedNotes()
   await wait(1_100)
 
   for (const _press of [1, 2]) await click(find('.not-saved li:first-child button', 'Discard'))
 
   expect(notSaved()).toEqual([expect.stringContaining('White')])
-})
-
-it('lets a note that the closing interrupted become the takeaway', async () => {
-  const { site } = await openBoard('ana', discussingTea())
-  await fill('Add a note to Tea', 'Green w')
-  await site.moderate({ type: 'set-phase', phase: 'closed' })
-  expect(notSaved()).toEqual([expect.stringContaining('Green w')])
-
-  await press('Use as my takeaway')
-  expect(notSaved()).toEqual([])
-  await type('ins\n')
-
-  expect(site.takeaways).toEqual(['Green wins'])
-  expect(nameOf(field(/^What should we remember/))).toMatch(/Tea$/)
 })
 
 it('takes a note that wasn’t sent in a rehearsal out of its field at Start over', async () => {

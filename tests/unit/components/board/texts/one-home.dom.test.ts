@@ -4,8 +4,8 @@ import { ModelRun } from './model-run.ts'
 
 // A typed text is in exactly one place: its field, the outbox, the server, or Not saved.
 // This renders the real board against the real rules. Seeded runs type in every kind of field, send, lose requests and
-// answers, reload, open tabs and end the session, while a moderator changes phases, removes topics and starts over. Each
-// word must end up saved once where it was meant, or shown to its author.
+// answers, reload, open tabs and end the session, while a moderator changes phases, merges or removes topics and starts
+// over. Each word must end up saved once where it was meant, or shown to its author.
 
 beforeAll(async () => {
   // The board loads these on demand, which fake timers can't wait for.
@@ -59,6 +59,7 @@ const steps = {
   'go back': [1, (run, choice) => run.setPhase(choice % 2 ? 'voting' : 'collecting')],
   'close the board': [3, (run) => run.setPhase('closed')],
   'remove a topic': [1, (run, choice) => run.removeTopic(choice)],
+  'merge the topic': [1, (run, choice) => run.mergeTopic(choice)],
   'start over': [1, (run) => run.startOver()],
 } satisfies Record<string, [number, Step]>
 
@@ -103,6 +104,16 @@ it.each<[string, Planned[], number[]]>([
     [0],
   ],
   ['saves a note under the topic on which it was begun', [['move on'], ['type a note'], ['move on'], ['send']], [1]],
+  [
+    'saves a note whose topic was merged while it was typed, also after the closing',
+    [['move on'], ['type a note'], ['merge the topic'], ['close the board'], ['send']],
+    [1],
+  ],
+  [
+    'saves a note that was added offline before the closing',
+    [['move on'], ['lose requests'], ['type and send'], ['close the board'], ['go online']],
+    [1],
+  ],
   [
     'keeps a rehearsal’s note from the fresh board, also if it arrives before the page knows',
     [['move on'], ['lose requests'], ['type and send'], ['start over'], ['move on'], ['lose answers'], ['reload']],

@@ -134,17 +134,6 @@ describe('a text that the server refuses', () => {
     expect(load('ana').notSaved()).toEqual(['Three'])
   })
 
-  it('is still saved if it is a topic’s takeaway, and the board closed while it waited', async () => {
-    answer = offline
-    await load('ana').send({ type: 'add-line', topicId: 'tea', kind: 'takeaway', text: 'Late' }, note('Too late'))
-
-    answer = ({ type }) => (type === 'add-line' ? refusing('board-closed')() : saving())
-    const page = load('ana', { shown: closed })
-    await settle()
-    expect(saved).toMatchObject([{ type: 'add-topic-takeaway', topicId: 'tea', text: 'Late' }])
-    expect(page.notSaved()).toEqual(['Too late'])
-  })
-
   it('counts as saved if the server knows its id', async () => {
     answer = refusing('id-reused')
     await load('ana').send(note('One'))

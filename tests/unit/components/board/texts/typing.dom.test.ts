@@ -64,7 +64,7 @@ it('keeps an action’s kind, owner and date over a reload, and starts the next 
   await press('Me')
 
   await reload()
-  const values = () => ['Kind of note', 'Owner', 'Due date'].map((label) => field(label).value)
+  const values = () => ['Kind of note', 'Who will do it?', 'Due date'].map((label) => field(label).value)
   expect(values()).toEqual(['action', 'ana', '2027-02-01'])
 
   await click(field('Add a note to Tea'))

@@ -20,11 +20,11 @@ const add = (assigned: { ownerId?: string; due?: string }) =>
   act(discussingTea(), by('ana'), { ...action, ...assigned, id: 'line' })
 
 describe('an action', () => {
-  it('shows its owner and due date, if known', () => {
-    expect(lines(add({ ownerId: 'bo', due: '2026-12-01' }), 'mo')).toContain('Action Buy some Bo, due December 1 Ana')
-    expect(lines(add({ due: '2026-12-01' }), 'bo')).toContain('Buy some due December 1 Ana')
-    expect(lines(add({ ownerId: 'bo' }), 'ana')).toContain('Buy some Bo You')
-    expect(lines(add({}), 'bo')).toMatch(/Buy some Ana$/)
+  it('shows its owner and due date, and not its writer', () => {
+    expect(lines(add({ ownerId: 'bo', due: '2026-12-01' }), 'mo')).toBe('Action Buy some Bo, due December 1')
+    expect(lines(add({ due: '2026-12-01' }), 'bo')).toBe('Action Buy some No owner yet, due December 1')
+    expect(lines(add({ ownerId: 'bo' }), 'ana')).toBe('Action Buy some Bo')
+    expect(lines(add({}), 'ana')).toBe('Action Buy some No owner yet')
   })
 
   it('names no one in the public view', () => {
@@ -34,7 +34,7 @@ describe('an action', () => {
   it('offers Me as its owner, except under the Chatham House Rule', () => {
     const fields = createElement(OwnerAndDueDateFields, { ownerId: undefined, due: undefined })
 
-    expect(wordsOf(drawn(aBoard(), 'ana', fields))).toBe('No owner yet Ana Bo Mo Me due')
+    expect(wordsOf(drawn(aBoard(), 'ana', fields))).toBe('Who will do it? No owner yet Ana Bo Mo Me due')
     expect(wordsOf(drawn(aBoard({ chathamHouse: true }), 'ana', fields))).toBe('due')
   })
 
@@ -59,9 +59,9 @@ describe('an action', () => {
 })
 
 it('lets its author edit and remove a note, and a moderator hide and remove it', () => {
-  expect(wordsOf(sheet(add({}), 'ana'))).toBe('Action Buy some Edit Remove…')
-  expect(wordsOf(sheet(add({}), 'mo'))).toBe('Action Buy some Hide Remove…')
-  expect(wordsOf(sheet(add({}), 'bo'))).toBe('Action Buy some')
+  expect(wordsOf(sheet(add({}), 'ana'))).toBe('Action Buy some No owner yet Edit Remove…')
+  expect(wordsOf(sheet(add({}), 'mo'))).toBe('Action Buy some No owner yet Hide Remove…')
+  expect(wordsOf(sheet(add({}), 'bo'))).toBe('Action Buy some No owner yet')
 })
 
 it('disappears if a moderator removes the line', () => {
