@@ -29,6 +29,9 @@ function begunNotesOf(state: BoardState): Begun[] {
   return begun.toSorted((a, b) => a.field.localeCompare(b.field))
 }
 
+/** The browser keeps the closing round in its place, which would push what appears above it out of sight. */
+const bringIntoView = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' })
+
 /** Lets someone finish the notes that they were typing when the board closed. */
 export function BegunNotes(): ReactNode {
   const typed = useBoard(begunNotesOf, hasSameJson)
@@ -44,7 +47,7 @@ export function BegunNotes(): ReactNode {
         <BegunNote key={note.field} note={note} onFocusChange={setFocused} onSaved={setSavedTo} />
       ))}
       {savedTo ? (
-        <div className="basis-full">
+        <div ref={bringIntoView} className="basis-full">
           <SavedElsewhere topicId={savedTo} />
         </div>
       ) : null}
@@ -80,12 +83,12 @@ function BegunNote({ note, onFocusChange, onSaved }: Props): ReactNode {
       ref={section}
       aria-labelledby={headingId}
       data-home="closing-round"
-      className="board-notice grid max-w-lg gap-2"
+      className="board-notice grid max-w-lg gap-2 text-body"
       onFocus={() => onFocusChange(note)}
       onBlur={handleBlur}
     >
       <div className="flex items-center justify-between gap-2">
-        <h2 id={headingId} className="min-w-0 font-sans text-base font-semibold wrap-anywhere">
+        <h2 id={headingId} className="min-w-0 text-body wrap-anywhere">
           {t('Finish your note on “{title}”', { title: bidiIsolate(title) })}
         </h2>
         <Button size="small" variant="quiet" className="shrink-0" onClick={discard}>

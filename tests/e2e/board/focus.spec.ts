@@ -127,7 +127,7 @@ test('an action that is being typed keeps the focus through the closing, and joi
   await expectInSight(note)
   await page.keyboard.type('cups\n')
 
-  await expect(page.getByText(/^Your note is saved under/)).toBeVisible()
+  await expectInSight(page.getByText(/^Your note is saved under/))
   await expect(page.getByRole('region', { name: 'From the discussion' })).toContainText(/Buy cups\s*\W?Gus/)
 })
 
