@@ -150,6 +150,8 @@ export const paths = {
   notesRequest: (token: string) => `/notes-request/${encodePart(token)}`,
   unsubscribe: (token: string) => `/unsubscribe/${encodePart(token)}`,
   signIn: (returnTo?: string) => (returnTo ? `/sign-in?to=${encodePart(returnTo)}` : '/sign-in'),
+  /** It names the RSVP or request by its id, since a return path is stored and logged, and a token is secret. */
+  signInToRsvp: (id: string) => `/sign-in?to=${encodePart(`/rsvp/${id}`)}`,
   signInCode: (id: string) => `/sign-in/code?request=${encodePart(id)}`,
   signInLink: (token: string) => `/sign-in/link/${encodePart(token)}`,
   settings: () => '/settings',

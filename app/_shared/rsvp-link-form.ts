@@ -10,7 +10,6 @@ import type { FormResult } from '#lib/http/handler/handle-form'
 import { bodyKind } from '#lib/http/handler/read-request-body'
 import type { ApiRequest } from '#lib/http/request-url-and-headers'
 import { saveSentTopic } from '#lib/http/sent-topic'
-import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { ok, type Result } from '#lib/result'
 
@@ -27,18 +26,11 @@ export async function answerRsvpLinkForm(
   const done = await runRsvpLinkAction(actor, token, action, { userAgent, topics: guestTopics })
   if (!done.ok) return done
 
-  const { session, voteMove, isRepeat, outcome = action.action } = done.value
+  const { session, voteMove, topic, topicRefused, outcome = action.action } = done.value
   if (voteMove) await tryMoveVotes(voteMove)
 
-  const topic = isRepeat || bodyKind(request) !== 'form' ? null : topicOf(action)
-  if (topic) await saveSentTopic(browser.hash, token, topic)
+  if (topic && bodyKind(request) === 'form') await saveSentTopic(browser.hash, token, topic)
 
   const cookies = session ? [await sessionCookie(session.id), knownBrowserCookie(session.email)] : []
-  return ok({ to: `${paths.rsvp(token)}?done=${outcome}`, json: { done: action.action }, cookies })
-}
-
-function topicOf(action: RsvpAction): { id: string; title: string } | null {
-  if (!('topic' in action) || !action.topic) return null
-
-  return { id: ('id' in action && action.id) || newId(), title: action.topic }
+  return ok({ to: `${paths.rsvp(token)}?done=${outcome}`, json: { done: action.action, topicRefused }, cookies })
 }

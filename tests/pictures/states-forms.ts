@@ -58,7 +58,6 @@ async function wrongCode(page: Page): Promise<void> {
   await page.getByLabel('Email').fill(freshAddress('looker'))
   await page.getByRole('button', { name: 'Email me a link' }).click()
   await page.getByLabel('Code').fill('000000')
-  await page.getByRole('button', { name: 'Sign in' }).click()
   await page.locator('[aria-invalid="true"]').waitFor()
 }
 

@@ -1,10 +1,8 @@
 'use client'
 
-import { type FormEvent, type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 
-const digitsIn = (form: HTMLFormElement) => String(new FormData(form).get('code')).replace(/\s/g, '')
-
-/** A plain form that the sixth digit in its field `code` sends. */
+/** A plain form that puts the focus into its field `code`. */
 export function CodeForm({ action, children }: { action: string; children: ReactNode }): ReactNode {
   const form = useRef<HTMLFormElement>(null)
 
@@ -14,13 +12,8 @@ export function CodeForm({ action, children }: { action: string; children: React
     form.current?.scrollIntoView({ block: 'nearest' })
   }, [])
 
-  function sendIfComplete({ target, currentTarget }: FormEvent<HTMLFormElement>): void {
-    const isInCodeField = target === currentTarget.elements.namedItem('code')
-    if (isInCodeField && /^\p{Nd}{6}$/u.test(digitsIn(currentTarget))) currentTarget.requestSubmit()
-  }
-
   return (
-    <form ref={form} method="post" action={action} data-keeps-all-input className="grid gap-4" onInput={sendIfComplete}>
+    <form ref={form} method="post" action={action} data-keeps-all-input className="grid gap-4">
       {children}
     </form>
   )

@@ -13,6 +13,7 @@ import type { Draft } from '#lib/http/form-drafts'
 import { t } from '#lib/translation/t'
 import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
 import { KnownEmailNotice, RsvpForSecondPersonForm } from './known-email-notice.tsx'
+import { UnpostableTopic } from './open-topic.tsx'
 import { PlusOnesField, plusOnesLabel } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fields.tsx'
@@ -55,7 +56,7 @@ function rsvpSummaryLines({
     [event.pools && mode ? modeNames()[mode] : ''],
     [plusOnes > 0 ? plusOnesLabel(plusOnes) : ''],
     ...(answers ?? []).map(({ question, answer }) => [question, answer]),
-    [t('Topic:'), (mayActForGuest && topic) || ''],
+    [t('Topic:'), topic],
     [subscribe ? t('Invitations to future events') : ''],
   ].filter((parts) => parts.every(Boolean))
 }
@@ -120,8 +121,11 @@ function ConfirmForm(props: ConfirmFormProps): ReactNode {
   // If the guest already has an RSVP, Confirm keeps its kind of seat, and its plus-ones have a field of their own.
   const isNew = !link.known?.rsvp
   const full = isNew && isFull(link.event)
-  const isTopicLost = losesTopic(board, link)
-  const shown = { ...link, ...(!isNew && { mode: null, plusOnes: 0 }), ...(isTopicLost && { topic: '' }) }
+  const isUnpostable = link.topic !== '' && (!link.mayActForGuest || losesTopic(board, link))
+  // A topic that came under another name may be someone else's, so its field is in sight, and the button names it.
+  const asksAboutTopic = link.topic !== '' && !isUnpostable && Boolean(link.known?.otherName)
+  const shown = { ...link, ...(!isNew && { mode: null, plusOnes: 0 }), ...(isUnpostable && { topic: '' }) }
+  const seatLabel = full && !link.event.approves ? t('Join the waitlist') : t('Confirm')
   return (
     <RsvpActionForm token={token} action="confirm">
       <TimeZoneField />
@@ -137,7 +141,6 @@ function ConfirmForm(props: ConfirmFormProps): ReactNode {
           : t('Confirm to add these details to your RSVP.')}
         {link.first && !signedInAs ? ` ${t('This also signs you in, so you can vote.')}` : null}
       </p>
-      {isTopicLost ? <p>{t('The board is closed, so we can’t add your topic.')}</p> : null}
       {link.mayActForGuest ? null : <SignInToEdit link={link} />}
       {/* One running text, since the buttons leave a phone little room for it. */}
       <ul className="font-semibold wrap-anywhere [form:has(details[open])>&]:hidden">
@@ -148,27 +151,33 @@ function ConfirmForm(props: ConfirmFormProps): ReactNode {
         ))}
       </ul>
       <StickyButtons>
-        <ChangeDetails link={link} draft={draft} board={board} />
+        {isUnpostable ? <UnpostableTopic scope="open" title={link.topic} link={link} board={board} /> : null}
+        <ChangeDetails link={link} draft={draft} board={board} open={asksAboutTopic} />
         <SavedPlusOnesField link={link} draft={draft} />
         {isNew && link.mayActForGuest && link.known?.otherName ? (
           <TypedNameField name={link.known.otherName} draft={draft} />
         ) : null}
         {movableVotes ? <MoveVotesField votes={movableVotes} draft={draft} /> : null}
         <ShowNameFields choice={link.nameChoice} draft={draft} startsChecked={checkedNameWithCode} />
-        <SubmitButton wide>{full && !link.event.approves ? t('Join the waitlist') : t('Confirm')}</SubmitButton>
+        <SubmitButton wide>{asksAboutTopic ? t('Confirm and post my topic') : seatLabel}</SubmitButton>
       </StickyButtons>
     </RsvpActionForm>
   )
 }
 
 /** The RSVP form's fields, collapsed unless one needs attention. */
-function ChangeDetails({ link, draft, board }: Pick<Props, 'link' | 'draft' | 'board'>): ReactNode {
+function ChangeDetails({
+  link,
+  draft,
+  board,
+  open,
+}: Pick<Props, 'link' | 'draft' | 'board'> & { open: boolean }): ReactNode {
   const isNew = !link.known?.rsvp
 
   return (
     <details
       className="fold not-has-[input,select]:hidden"
-      open={draft !== null || !hasAnswersAndAllowedParty(link.event, link)}
+      open={open || draft !== null || !hasAnswersAndAllowedParty(link.event, link)}
     >
       <summary>{t('Change details')}</summary>
       <div className="my-3 grid gap-5">

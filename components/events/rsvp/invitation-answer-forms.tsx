@@ -11,6 +11,7 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
 import { DeclinedNotice } from './invited-rsvp-status.tsx'
+import { SeatFormId } from './seat-form-id.tsx'
 import { ShowNameFields } from './show-name-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
@@ -43,7 +44,7 @@ function SaveSeatForm({ token, invitation, draft }: Props): ReactNode {
   return (
     <form method="post" action={paths.api.invitation(token)} data-keeps-all-input className="flex flex-col gap-4">
       <TimeZoneField />
-      <input type="hidden" name="formId" value={newId()} />
+      <SeatFormId eventId={event.id} id={newId()} />
       {name || forwarded ? null : <TextInput {...field('name')} label={t('Your name')} autoComplete="name" required />}
       <ExtraRsvpFields event={event} draft={draft} />
       <StickyButtons>

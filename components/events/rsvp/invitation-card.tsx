@@ -17,6 +17,7 @@ import { t } from '#lib/translation/t'
 import { InvitationAnswerForms } from './invitation-answer-forms.tsx'
 import { InvitationTopic, type InvitationTopicView } from './invitation-topic.tsx'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
+import { RepeatLostSeatForm } from './seat-form-id.tsx'
 import { ShareEventPrompt } from './share-event-prompt.tsx'
 
 /** Says whom an invitation is for, and shows its RSVP form or status. Works without JavaScript. */
@@ -92,6 +93,7 @@ export function InvitationCard({
       {state ? (
         <>
           <InvitedRsvpStatus state={state} plusOnes={isGuestsBrowser ? invitation.plusOnes : 0} />
+          <RepeatLostSeatForm eventId={event.id} action={paths.api.invitation(token)} hasSeat={isGuestsBrowser} />
           {topicPart}
           {hasBoardButton ? (
             <BoardLink

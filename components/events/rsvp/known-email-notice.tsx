@@ -7,6 +7,7 @@ import { tRich } from '#components/ui/t-rich.ts'
 import type { RsvpLinkView } from '#domains/events/pages/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { TopicField } from './topic-field.tsx'
 
 // Components for a guest whose email address already has an RSVP, or is known under a different name.
 
@@ -58,9 +59,9 @@ export function RsvpForSecondPersonForm({ link: { known, event, topic }, open }:
     <details className="fold" open={open}>
       <summary>{t('Use another email address')}</summary>
       <form method="post" action={paths.api.rsvps(event.slug)} data-sends-email className="mt-3 grid gap-4">
-        <input type="hidden" name="topic" value={known?.otherName ? topic : ''} />
         <TextInput {...field} name="name" label={t('Their name')} defaultValue={known?.otherName ?? ''} />
         <TextInput {...field} name="email" type="email" label={t('Their email address')} />
+        {known?.otherName && topic ? <TopicField scope="other" name="topic" defaultValue={topic} /> : null}
         <SubmitButton variant="secondary" wide>
           {t('Email them a link')}
         </SubmitButton>

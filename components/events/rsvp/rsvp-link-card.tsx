@@ -37,6 +37,7 @@ import { ConfirmRsvpPage } from './confirm-rsvp.tsx'
 import { Deadline } from './deadline.tsx'
 import { InPersonOrOnlineSwitch } from './in-person-or-online-switch.tsx'
 import { JoinOnlineInstead } from './join-online-instead.tsx'
+import { OpenTopics } from './open-topic.tsx'
 import { PartySeats } from './party-seats.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
@@ -64,8 +65,6 @@ export type RsvpLinkCardProps = {
   /** The topic that this browser has just sent. */
   sentTopic?: SentTopicView | null
   changing: boolean
-  /** An idempotency key for the next change, so that submitting it twice applies it once. */
-  changeId: string
   signedInAs: string | null
   /** Whether the site is for members only. */
   membersOnly: boolean
@@ -136,10 +135,9 @@ function EventIsCanceled({ event }: { event: EventPageView }): ReactNode {
   )
 }
 
-function NameAndTopicForm({ token, link, draft, board, changeId }: RsvpLinkCardProps): ReactNode {
+function NameAndTopicForm({ token, link, draft, board }: RsvpLinkCardProps): ReactNode {
   return (
     <RsvpActionForm token={token} action="change">
-      <input type="hidden" name="id" value={changeId} />
       <NameAndTopicFields link={link} draft={draft} board={board} topicLabel={t('Another topic')} />
       <SubmitButton wide>{t('Save')}</SubmitButton>
       <TextLink href={paths.rsvp(token)}>{t('Cancel')}</TextLink>
@@ -149,9 +147,11 @@ function NameAndTopicForm({ token, link, draft, board, changeId }: RsvpLinkCardP
 
 /** For a guest who has a seat or may still get one: where they stand, and what they can do. */
 function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
-  const { token, link, done, join, ticket, sentTopic } = props
+  const { token, link, done, join, ticket } = props
   const { event } = link
+  const sentTopic = link.openTopics.includes(props.sentTopic?.title ?? '') ? null : props.sentTopic
   const otherHeldTopics = [...new Set(link.heldTopics)].filter((title) => title !== sentTopic?.title)
+  const hasOpenTopics = link.openTopics.length > 0
   const hasOffer = Boolean(event.mine?.offeredUntil) || waitsForFreeSeats(event)
 
   // Don't ask "Still coming?" right after the guest confirmed or changed something, or shortly before the start.
@@ -199,17 +199,19 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
       {sentTopic ? <SentTopicNote {...sentTopic} awaitsApproval={link.state === 'to-approve'} /> : null}
       {otherHeldTopics.map((title) => (
         <p key={title ?? ''} className="wrap-anywhere">
-          {heldTopicText(title, link.state)}
+          {heldTopicText(title)}
         </p>
       ))}
+      <OpenTopics {...props} />
       {link.state === 'to-approve' || join ? null : (
         <BoardLink
           slug={event.slug}
           board={props.board}
           path={link.boardPath}
+          hasTopicField={hasOpenTopics}
           wide
           // Use the secondary style if there is already a primary button.
-          {...((asksStillComing || hasOffer || callIsMain) && { variant: 'secondary' })}
+          {...((asksStillComing || hasOffer || callIsMain || hasOpenTopics) && { variant: 'secondary' })}
         />
       )}
       {join ? null : joinOnline}
@@ -270,13 +272,10 @@ function ChangeMyRsvp(props: RsvpLinkCardProps): ReactNode {
   )
 }
 
-function heldTopicText(title: string | null, state: RsvpLinkView['state']): ReactNode {
+function heldTopicText(title: string | null): ReactNode {
   if (title === null) return t('What you proposed is saved, but isn’t on the board yet.')
 
-  const topic = <q dir={directionOf(title)}>{title}</q>
-  return state === 'to-approve'
-    ? tRich('{topic} goes on the board once you’re approved.', { topic })
-    : tRich('{topic} isn’t on the board yet.', { topic })
+  return tRich('{topic} goes on the board once you’re approved.', { topic: <q dir={directionOf(title)}>{title}</q> })
 }
 
 type SeatOfferProps = { token: string; event: EventPageView; readerZone: string | null }

@@ -27,11 +27,9 @@ export function RsvpActionForm({ token, action, children }: RsvpActionFormProps)
 
 type NameAndTopicFieldsProps = { link: RsvpLinkView; draft: Draft | null; board: BoardState; topicLabel: string }
 
-/** The guest's name and proposed topic: editable fields, or read-only if the guest must sign in to change them. */
+/** The guest's name and topic, for a link that may change them. A closed board takes no topic, but a refused one stays in sight. */
 export function NameAndTopicFields({ link, draft, board, topicLabel }: NameAndTopicFieldsProps): ReactNode {
   const fields = draft?.failure?.fields
-  const isHeld = link.state === 'to-approve' || (link.state === 'unconfirmed' && link.event.approves)
-  if (!link.mayActForGuest) return <SignInToEdit link={link} />
   return (
     <>
       {link.known ? null : (
@@ -44,18 +42,11 @@ export function NameAndTopicFields({ link, draft, board, topicLabel }: NameAndTo
           errors={fields?.name}
         />
       )}
-      {board?.stage !== 'closed' ? (
+      {board?.stage !== 'closed' || draft?.values.topic ? (
         <TextInput
           name="topic"
           label={topicLabel}
-          hint={
-            <>
-              <TopicReaders />{' '}
-              {isHeld
-                ? t('We’ll add it to the board once you’re approved, with your name unless the board hides names.')
-                : t('The board may show your name.')}
-            </>
-          }
+          hint={<TopicHint link={link} />}
           optional
           defaultValue={draft?.values.topic ?? link.topic}
           errors={fields?.topic}
@@ -65,36 +56,25 @@ export function NameAndTopicFields({ link, draft, board, topicLabel }: NameAndTo
   )
 }
 
-/** Shows name and topic read-only. People with an account must sign in to change them, since emails get forwarded. */
-export function SignInToEdit({ link }: { link: RsvpLinkView }): ReactNode {
-  const signIn = paths.signIn(paths.board(link.event.slug))
+/** Says who reads a topic, and when. */
+export function TopicHint({ link }: { link: RsvpLinkView }): ReactNode {
+  const isHeld = link.state === 'to-approve' || (link.state === 'unconfirmed' && link.event.approves)
   return (
-    <LabeledDetailsList
-      items={[
-        {
-          label: t('Name'),
-          value: (
-            <>
-              <bdi>{link.name}</bdi> <TextLink href={signIn}>{t('Sign in to edit')}</TextLink>
-            </>
-          ),
-        },
-        ...(link.topic
-          ? [
-              {
-                label: t('Topic'),
-                value: (
-                  <>
-                    <q dir="auto">{link.topic}</q>
-                    <span className="block text-muted">
-                      {t('Not posted yet.')} <TextLink href={signIn}>{t('Sign in to post it')}</TextLink>
-                    </span>
-                  </>
-                ),
-              },
-            ]
-          : []),
-      ]}
-    />
+    <>
+      <TopicReaders />{' '}
+      {isHeld
+        ? t('We’ll add it to the board once you’re approved, with your name unless the board hides names.')
+        : t('The board may show your name.')}
+    </>
   )
+}
+
+/** Shows the name read-only. People with an account must sign in to change it, since emails get forwarded. */
+export function SignInToEdit({ link }: { link: RsvpLinkView }): ReactNode {
+  const value = (
+    <>
+      <bdi>{link.name}</bdi> <TextLink href={paths.signInToRsvp(link.id)}>{t('Sign in to edit')}</TextLink>
+    </>
+  )
+  return <LabeledDetailsList items={[{ label: t('Name'), value }]} />
 }

@@ -19,6 +19,7 @@ import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
 import { proposeTopicForMember } from './commands.ts'
+import { readIdForNewTopic } from './queries-sent-topic.ts'
 
 const emptyClaim: Claim = { sessionId: null, guest: null }
 
@@ -80,8 +81,15 @@ async function countsAsRepeat(tx: Tx, topic: TopicRef): Promise<boolean> {
   return exists && !(await checkTopicBearsName(tx, topic)).ok
 }
 
+const proposeOnce: GuestTopics['propose'] = async (tx, { id, ...topic }) => {
+  if (id && topic.byRsvpLink && (await countsAsRepeat(tx, { boardId: topic.boardId, topicId: id }))) return ok(null)
+
+  const freeId = await readIdForNewTopic(tx, topic)
+  return freeId ? proposeTopicForMember(tx, { ...topic, commandId: id ?? freeId }) : ok(null)
+}
+
 export const guestTopics: GuestTopics = {
-  propose: proposeTopicForMember,
+  propose: proposeOnce,
   bring: carryOverTopicForMember,
   checkBearsName: checkTopicBearsName,
   countsAsRepeat,

@@ -20,6 +20,7 @@ import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { getPrivacy } from './privacy.ts'
+import { readIdForNewTopic } from './queries-sent-topic.ts'
 
 // The topic that an invitation's page asks for. Invitations get forwarded, so their token proposes nothing: the board
 // decides, by the browser's cookies, as if the topic had been typed there.
@@ -42,10 +43,14 @@ export async function getMayProposeFromInvitation(sender: Sender, event: Invited
   return tryWithoutSaving(event.id, board, sender, who).ok
 }
 
-/** Proposes the topic, or keeps it until the guest's RSVP is approved. A repeat with the same `id` changes nothing. */
-export function proposeFromInvitation(sender: Sender, eventId: Id, typed: Topic): Promise<Result<Proposed>> {
+/** Proposes the topic, or keeps it until the guest's RSVP is approved. A repeat changes nothing. */
+export function proposeFromInvitation(
+  sender: Sender,
+  eventId: Id,
+  typed: { id?: Id | undefined; title: string },
+): Promise<Result<Proposed>> {
   return runTransactionOrRollBack(async (tx) => {
-    const topic = await withoutSecretLinks(tx, typed)
+    const title = await withoutSecretLinks(tx, typed.title)
 
     // With the event locked, no one approves the RSVP between reading it and keeping its topic.
     const person = await findPersonByEmail(tx, sender.email)
@@ -54,10 +59,12 @@ export function proposeFromInvitation(sender: Sender, eventId: Id, typed: Topic)
 
     const who = await readInvitedGuest(tx, sender, eventId)
     if (!who) return refuseNotJoined(sender.claim)
-    if (who.unapproved) return keepUntilApproved(tx, eventId, sender, who, topic)
+    if (who.unapproved) return keepUntilApproved(tx, eventId, sender, who, title)
 
+    const freeId = await readIdForNewTopic(tx, { boardId: eventId, personId: who.personId, title })
+    const topic = freeId ? { id: typed.id ?? freeId, title } : null
     const propose = (batch: CommandBatch) => joinAndPropose(batch, sender, who, topic)
-    return (await runCommandsOnLockedBoard(tx, eventId, [topic.id], propose)) ?? refuseNoSuchBoard()
+    return (await runCommandsOnLockedBoard(tx, eventId, topic ? [topic.id] : [], propose)) ?? refuseNoSuchBoard()
   })
 }
 
@@ -81,11 +88,12 @@ async function unopenedBoardOf(event: InvitedEvent): Promise<LockedBoard> {
   return { board: newBoard(settings, now), status: event.status, now, meeting: event }
 }
 
-function joinAndPropose(batch: CommandBatch, sender: Sender, who: Identity, topic: Topic): Result<Proposed> {
+/** `topic` is null for a repeat. That still joins, since the first answer may have been lost with its cookie. */
+function joinAndPropose(batch: CommandBatch, sender: Sender, who: Identity, topic: Topic | null): Result<Proposed> {
   const { claim } = sender
   // The board adds a member by itself.
   const joined = who.seat ? joinWithSeat(batch, sender, who) : ok({ seatBrowser: undefined })
-  if (!joined.ok) return joined
+  if (!joined.ok || !topic) return joined
 
   const { seatBrowser } = joined.value
   const admitted = claim.seat && seatBrowser ? { ...claim, seat: { ...claim.seat, browser: seatBrowser } } : claim
@@ -98,7 +106,7 @@ function joinAndPropose(batch: CommandBatch, sender: Sender, who: Identity, topi
   return proposed.failure.code === 'id-reused' ? refuseCorrectedText() : proposed
 }
 
-/** The guest changed the text while the form was on its way. */
+/** A program sent its id again with another text. */
 function refuseCorrectedText(): Result<never> {
   const message = t(
     'Your first wording is already on the board, where you can edit it. Propose this only if it’s another topic.',
@@ -124,7 +132,7 @@ async function keepUntilApproved(
   eventId: Id,
   sender: Sender,
   who: Identity,
-  topic: Topic,
+  title: string,
 ): Promise<Result<Proposed>> {
   await createBoardIfMissing(tx, eventId, false)
   const board = await readBoard(tx, eventId)
@@ -134,6 +142,6 @@ async function keepUntilApproved(
   const rsvp = await findRsvp(tx, eventId, who.personId)
   if (!rsvp || rsvp.status === 'cancelled') return refuse('not-approved')
 
-  const kept = await saveTopicUntilRsvpApproved(tx, rsvp, topic.title)
+  const kept = await saveTopicUntilRsvpApproved(tx, rsvp, title)
   return kept.ok ? ok({ seatBrowser: undefined }) : kept
 }

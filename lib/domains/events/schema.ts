@@ -15,7 +15,8 @@ import { timeZone } from '#lib/time/zone-input'
 import { t, tField, tLater } from '#lib/translation/t'
 import { plusOnes, settingFields, settingsUnusedIn } from './schema-settings.ts'
 
-export const optionalTopic = optional(label(tField('The topic'), 140))
+const topicTitle = label(tField('The topic'), 140)
+export const optionalTopic = optional(topicTitle)
 
 export const eventModes = ['in-person', 'online', 'hybrid'] as const
 export type EventMode = (typeof eventModes)[number]
@@ -115,7 +116,9 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
     replacePlusOnes: optionalBoolean.describe(
       'If the email address already has an RSVP, `plusOnes` replaces its number of plus-ones.',
     ),
-    topic: optionalTopic,
+    topic: clearable(topicTitle).describe(
+      'Defaults to the topic in the RSVP form, unless that had another name than the address has. Blank or null drops it. If the topic can’t be posted, the RSVP is confirmed anyway, and its page offers the topic.',
+    ),
     mode: optional(seatMode).describe('Defaults to the choice in the RSVP form.'),
     plusOnes: optional(plusOnes),
     ...answers,
@@ -129,7 +132,10 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
     action: z.literal('change'),
     id: optional(id).describe('An id for the topic, made by the client, so that a retry creates no duplicate.'),
     name: label(tField('Your name'), 60).optional(),
-    topic: optionalTopic,
+    topic: optionalTopic.describe('If the board already has this topic, it gets no second one.'),
+    replaces: optional(z.string().max(1000)).describe(
+      'The title of a topic that came with the RSVP and wasn’t posted. `topic` takes its place. Without `topic`, it is dropped.',
+    ),
     named: optionalBoolean,
   }),
   z.object({ action: z.literal('cancel') }),

@@ -66,7 +66,6 @@ async function enterCode(page: Page, code: string): Promise<void> {
   const signIn = button(sheetOf(page), 'Sign in')
   for (const control of [field, signIn]) await expect(control).toBeInViewport({ ratio: 1 })
   await field.fill(code)
-  await signIn.click()
 }
 
 async function signInToSeat(page: Page, within: Locator, email: string): Promise<void> {
@@ -158,9 +157,12 @@ test('the sheet says what is wrong with an address, a code or the connection', a
   const right = await askForCode(page, email)
   const wrong = right === '000000' ? '000001' : '000000'
   await enterCode(page, '12')
+  await button(sheetOf(page), 'Sign in').click()
   await expect(error).toHaveText('The code has 6 digits.')
   await enterCode(page, wrong)
-  await expect(error).toHaveText('That’s not the right code. 4 tries left.')
+  await expect(error).toHaveText(
+    'That’s not the right code. 4 tries left. Use the newest email’s code, or any email’s link.',
+  )
 
   const expire = `UPDATE "SignInRequest" SET "expiresAt" = now() - interval '1 second' WHERE email = $1`
   await query(expire, email)

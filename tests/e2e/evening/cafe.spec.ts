@@ -211,9 +211,8 @@ async function findOwnSeat() {
   await tap(sheet, 'Email me a code')
 
   const code = codeIn(await dana.mail(/sign.?in/i))
-  await typeInto(sheet.getByLabel('Code'), code)
   await keepScreen(phone, '10 guest gives the code')
-  await tap(sheet, 'Sign in')
+  await typeInto(sheet.getByLabel('Code'), code)
 
   // One vote is from her mail app, and the other is the press that opened the sheet.
   tally.arrive(dana)

@@ -68,7 +68,7 @@ test('a members-only evening runs from the invitation to the notes, and a strang
   await test.step('Olga starts a community for members only', startCommunity)
   await test.step('she adds Ivan, and invites him to an event with a cover', invite)
   await test.step('Ivan saves his seat without signing in, and signs in to propose a topic', saveSeat)
-  await test.step('Dora follows a link to the event, and joins by her domain in seven steps', joinByDomain)
+  await test.step('Dora follows a link to the event, and joins by her domain in six steps', joinByDomain)
   await test.step('Join opens the call, and the board after one sign-in', arrive)
   await test.step('the same steps lead from the wall to the board without JavaScript', () => comeFromWall(browser))
   await test.step('they discuss, and Olga publishes the notes', meet)
@@ -103,11 +103,11 @@ async function signIn({ email }: Someone, device: Page): Promise<void> {
 
   await expect.poll(async () => (await codes()).length).toBe(earlier.length + 1)
   await device.getByLabel('Code').fill((await codes()).find((code) => !earlier.includes(code)) ?? '')
-  await press(device.getByRole('main'), 'Sign in')
+  await expect(device.getByLabel('Code')).toBeHidden()
 }
 
 /** A newcomer's first sign-in. A step is a press, a field or the visit to the mailbox, and none may need scrolling. */
-async function joinInSevenSteps({ name, email, mail }: Someone, phone: Page): Promise<void> {
+async function joinInSixSteps({ name, email, mail }: Someone, phone: Page): Promise<void> {
   const main = phone.getByRole('main')
 
   async function use(control: Locator, text?: string): Promise<void> {
@@ -121,7 +121,6 @@ async function joinInSevenSteps({ name, email, mail }: Someone, phone: Page): Pr
   await use(button(main, 'Email me a link'))
   const code = codeIn(await mail(/Sign in/))
   await use(main.getByLabel('Code'), code)
-  await use(button(main, 'Sign in'))
   await use(main.getByLabel('Your name'), name)
   await use(button(main, 'Sign in on this device'))
 }
@@ -193,7 +192,7 @@ async function joinByDomain() {
   const link = `${ivan.phone.url().replace(/\/board.*/, '')}?from=chat#rsvp`
 
   await phone.goto(link)
-  await joinInSevenSteps(dora, phone)
+  await joinInSixSteps(dora, phone)
 
   await expect(phone).toHaveURL(link)
   await press(phone.locator('#rsvp'), guestWords.saveSeat)
@@ -224,7 +223,7 @@ async function comeFromWall(browser: Browser) {
   const phone = await context.newPage()
 
   await phone.goto(link)
-  await joinInSevenSteps(someone('Pat', phone.request, 'pat@team.example.org'), phone)
+  await joinInSixSteps(someone('Pat', phone.request, 'pat@team.example.org'), phone)
 
   await expect(phone).toHaveURL(/\/board$/)
   await expectToRead(phone, topic)

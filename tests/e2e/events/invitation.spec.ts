@@ -1,4 +1,4 @@
-import { expect } from '@playwright/test'
+import { expect, type Route } from '@playwright/test'
 import { paths } from '#lib/paths'
 import { test } from '#tests/e2e/support/browser'
 import { findings, phone } from '#tests/e2e/support/screen'
@@ -36,6 +36,28 @@ test('an organizer has the note and Send on the first screen, and a typed day ou
   await expect(page.frameLocator('iframe').locator('strong')).toHaveText('cake')
   await expect(page.getByText('We’ll invite subscribers')).toBeHidden()
   await expect(page.getByLabel('Days before the event')).toHaveValue('2')
+})
+
+test('Back after a lost answer to Save my seat asks for a topic, and leads to the board', async ({ page, request }) => {
+  const event = await aMeeting('A lost answer', { mode: 'in-person', place: 'Back room' })
+  await signInByApi(request, 'organizer')
+  const { link } = await invite(request, event, 'Ana')
+  await page.goto(link)
+
+  // Sent by another client, so that the answer's cookies never reach the page.
+  async function loseAnswer(route: Route): Promise<void> {
+    const sent = route.request()
+    const headers = { origin: new URL(sent.url()).origin, 'content-type': 'application/x-www-form-urlencoded' }
+    await fetch(sent.url(), { method: 'POST', headers, body: sent.postData(), redirect: 'manual' })
+    await route.abort('connectionreset')
+  }
+  await page.route('**/api/invitations/*', loseAnswer, { times: 1 })
+  await saveSeatButton(page).click()
+  await expect(page.locator('body.neterror')).toBeAttached()
+  await page.evaluate(() => history.back())
+
+  await expect(page.getByLabel('What should we talk about?')).toBeVisible()
+  await expect(page.getByRole('link', { name: 'Open the board' })).toBeVisible()
 })
 
 test('an invited person’s pages fit a phone, and are accessible', async ({ page, request }) => {

@@ -182,6 +182,26 @@ test.describe('on a phone', () => {
     ])
   })
 
+  test('a signed-out host has their topic, the way to post it and Confirm on the first screen', async ({
+    page,
+    request,
+  }) => {
+    const [event, email] = [await aMeeting('A host’s topic'), freshAddress('grace')]
+    await query(
+      `WITH host AS (INSERT INTO "Person" ("id", "email", "name") VALUES (gen_random_uuid(), $2, 'Grace') RETURNING "id")
+       INSERT INTO "EventRole" ("eventId", "personId", "role", "accepted") SELECT $1, "id", 'host', true FROM host`,
+      event.id,
+      email,
+    )
+    await post(request, `/api/events/${event.slug}/rsvps`, { name: 'Grace', email, topic: 'Is a lease a lock?' })
+    await page.goto(await awaitConfirmLink(request, email))
+
+    const ways = [page.getByRole('link', { name: 'Sign in to post it' }), page.getByRole('button', { name: 'Confirm' })]
+    for (const part of [page.getByLabel('Your topic isn’t posted yet'), ...ways])
+      await expect(part).toBeInViewport({ ratio: 1 })
+    expect(await findings(page)).toEqual([])
+  })
+
   test('a second event still takes its code once the first has signed the guest in', async ({ page, request }) => {
     const email = freshAddress('grace')
     const [first, second] = [await aMeeting('The weekly one'), await aMeeting('The monthly one')]

@@ -14,10 +14,8 @@ test('a new person signs in by code, enters a name, and signs out everywhere', a
   const wrong = code === '000000' ? '000001' : '000000'
 
   await page.getByLabel('Code').fill(wrong)
-  await page.getByRole('button', { name: 'Sign in' }).click()
   await expect(page.getByText('4 tries left.').first()).toBeVisible()
   await page.getByLabel('Code').fill(code)
-  await page.getByRole('button', { name: 'Sign in' }).click()
   await page.getByLabel('Your name').fill('Ada')
   await page.getByRole('button', { name: 'Sign in' }).click()
   await expect(page).toHaveURL(/\/settings/)

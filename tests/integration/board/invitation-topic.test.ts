@@ -62,7 +62,7 @@ function aBrowser({ event, token }: { event: Event; token: string }, guestEmail 
       return view !== null && getMayProposeFromInvitation(sender, view)
     },
     /** Returns the text and the code of a refusal, or null. */
-    async propose(topic = title, id = newId()) {
+    async propose(topic = title, id = '') {
       const draftId = await send(topicRoute, { id, topic })
       const draft = await readDraft(browserHashOf(cookies()), 'invitation-topic', draftId)
       return draft && [draft.values.topic, draft.failure?.code]
@@ -93,6 +93,15 @@ it('asks the browser that saved the seat without opening the board, and makes th
   expect(await topicTitles()).toEqual([title])
   expect(await ana.sentTopic()).toEqual({ title, isOnBoard: true })
   expect(valued(await getBoard(await ana.claim(), event.id)).me).toMatchObject({ name: 'Ana', topics: [id] })
+})
+
+it('takes a topic once from a form that is sent again, and anew once it was withdrawn', async () => {
+  const { ana } = await aSeatedGuest()
+  expect([await ana.propose(), await ana.propose(), await topicTitles()]).toEqual([null, null, [title]])
+
+  await db().topic.updateMany({ data: { status: 'removed' } })
+  expect([await ana.propose(), await ana.propose(), await topicTitles()]).toEqual([null, null, [title, title]])
+  expect(await ana.sentTopic()).toEqual({ title, isOnBoard: true })
 })
 
 it.each([{ status: 'removed' }, { status: 'merged' }, { hidden: true }] as const)(

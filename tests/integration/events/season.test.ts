@@ -9,6 +9,7 @@ import { fewerEmailsPlans } from '#tests/season/plan-fewer-emails'
 import { invitationTopicPlans } from '#tests/season/plan-invitation-topic'
 import { joinOnlinePlans } from '#tests/season/plan-join-online'
 import { nextMonthPlans } from '#tests/season/plan-next-month'
+import { openTopicPlans } from '#tests/season/plan-open-topic'
 import { postponedPlans } from '#tests/season/plan-postponed'
 import { privateTextPlans } from '#tests/season/plan-private-text'
 import { roomPlans } from '#tests/season/plan-room'
@@ -59,6 +60,14 @@ it('seats one guest and waitlists another by their codes, in a fixed season', as
   expect(error, `${world.history.join('\n')}\n`).toBeNull()
 
   expect((await db().rsvp.findMany()).map(({ status }) => status).sort()).toEqual(['going', 'waitlisted'])
+}, 300_000)
+
+it('keeps a topic that came under another name until it is posted, in a fixed season', async () => {
+  await openSeasonDatabase()
+  const { world, error } = await playFixedSeason(openTopicPlans)
+  expect(error, `${world.history.join('\n')}\n`).toBeNull()
+
+  expect(await db().topic.count()).toBe(2)
 }, 300_000)
 
 it('takes topics from the invitations of a seated and a waiting guest, in a fixed season', async () => {

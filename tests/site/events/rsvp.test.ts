@@ -9,6 +9,7 @@ import {
   awaitConfirmLink,
   awaitConfirmMail,
   awaitSeatMail,
+  codeIn,
   guestWords,
   saveSeat,
 } from '#tests/support/browser/guest'
@@ -47,6 +48,58 @@ it('asks for the emailed code, only in the browser that sent the form, and saves
   await page.goto(`/events/${event.slug}`)
   expect(page.field('Code').getAttribute('autocomplete')).toBe('one-time-code')
   expect(await elsewhere(page)).not.toContain('one-time-code')
+})
+
+/** Follows “Sign in to post it”, and signs in with the emailed code. */
+async function signInToPost(page: PlainPage, email: string): Promise<void> {
+  await page.follow('Sign in to post it')
+  expect(page.url).toMatch(/\/sign-in\?to=%2Frsvp%2F[\da-f-]{36}$/)
+  page.fill('Email', email)
+  await page.press('Email me a link')
+  page.fill('Code', codeIn(await awaitMail(page.request, email, /Sign in/)))
+  await page.press('Sign in')
+}
+
+it.each(['before', 'after'])('posts the topic of a host who signs in %s Confirm', async (when) => {
+  const [page, event, email] = [await aPlainPage(), await aMeeting('A host’s topic'), freshAddress('grace')]
+  const topic = 'Is a lease a lock?'
+  await query(
+    `WITH host AS (INSERT INTO "Person" ("id", "email", "name") VALUES (gen_random_uuid(), $2, 'Grace') RETURNING "id")
+     INSERT INTO "EventRole" ("eventId", "personId", "role", "accepted") SELECT $1, "id", 'host', true FROM host`,
+    event.id,
+    email,
+  )
+  await sendForm(page, event, email, topic)
+  page.fill('Code', await awaitConfirmCode(page.request, email))
+  await page.press(guestWords.saveSeat)
+
+  if (when === 'after') await page.press('Confirm')
+  expect(page.field('Your topic isn’t posted yet').value).toBe(topic)
+  await signInToPost(page, email)
+  await page.press(when === 'after' ? 'Post my topic' : 'Confirm')
+
+  expect(page.text()).toContain(guestWords.seatSaved)
+  expect(page.text('.sticky-note')).toMatch(/^Your topic is on the board\. ?Is a lease a lock\?$/)
+  expect(page.source).not.toContain('isn’t posted yet')
+})
+
+it('offers the topic of a second RSVP under another name, and posts it at a press', async () => {
+  const [event, email] = [await aMeeting('A shorter name'), freshAddress('grace')]
+  const [page, topic] = [await aPlainPage(), 'Is a lease a lock?']
+  await query(
+    `WITH guest AS (INSERT INTO "Person" ("id", "email", "name") VALUES (gen_random_uuid(), $2, 'Grace H.') RETURNING "id")
+     INSERT INTO "Rsvp" ("id", "eventId", "personId", "status", "queuedAt")
+     SELECT gen_random_uuid(), $1, "id", 'going', now() FROM guest`,
+    event.id,
+    email,
+  )
+  await sendForm(page, event, email, topic)
+  await page.goto(await awaitConfirmLink(page.request, email))
+  await page.press('Open my RSVP')
+  expect(page.field('Your topic isn’t posted yet').value).toBe(topic)
+
+  await page.press('Post my topic')
+  expect(page.text('.sticky-note')).toMatch(/^Your topic is on the board\. ?Is a lease a lock\?$/)
 })
 
 it('saves the seat and its topic with the code, and sends a calendar entry', async () => {

@@ -15,6 +15,7 @@ const event = {
   questions: [],
 }
 const link = {
+  id: 'the-id',
   state: 'going',
   event,
   email: 'ana@example.org',
@@ -24,13 +25,13 @@ const link = {
   first: false,
   roles: [],
   heldTopics: [],
+  openTopics: [],
 }
 const props = {
   token: 't',
   draft: null,
   board: null,
   done: null,
-  changeId: 'c',
   signedInAs: null,
   past: false,
   readerZone: null,
@@ -47,10 +48,10 @@ it('asks for name and topic only if the link may change them, else for sign-in',
     shown({ mayActForGuest: false, state: 'unconfirmed', topic: 'Tea' }),
   ]) {
     expect(html).not.toMatch(/name="(?:name|topic)"|Change name/)
-    expect(html).toMatch(/<bdi>Ana<\/bdi>.*href="\/sign-in\?to=[^"]*chat.*Sign in to edit/s)
+    expect(html).toMatch(/<bdi>Ana<\/bdi>.*href="\/sign-in\?to=%2Frsvp%2Fthe-id".*Sign in to edit/s)
   }
   expect(shown({ mayActForGuest: false, state: 'unconfirmed', topic: 'Tea' })).toMatch(
-    /<q dir="auto">Tea<\/q>.*Not posted yet.*Sign in to post it.*Confirm</s,
+    /isn’t posted yet.*value="Tea".*Sign in to post it.*Confirm</s,
   )
   expect(shown({ mayActForGuest: true })).toContain('Change name')
   expect(shown({ mayActForGuest: true, state: 'unconfirmed' })).toMatch(/name="name".*name="topic"/s)

@@ -1,6 +1,7 @@
 import { getPublicTopicsOfEvent } from '#domains/board/queries'
 import { getCarryOverTopicsForRsvp } from '#domains/board/queries-carry-over'
 import { getMovableVotes } from '#domains/board/queries-movable-votes'
+import { getSentTopic } from '#domains/board/queries-sent-topic'
 import { getUsesCheckIn } from '#domains/events/check-in/queries'
 import type { JoinOption } from '#domains/events/meeting-links/api'
 import { getRsvpPageMessages } from '#domains/events/messages/queries'
@@ -45,7 +46,7 @@ export async function loadRsvpPage(actor: Actor, link: RsvpLinkView, draftId: st
   const join = await loadJoinOption(actor, link)
 
   return {
-    link,
+    link: { ...link, openTopics: await loadTopicsStillOpen(link) },
     eventForViewer,
     past,
     isOutsider,
@@ -62,6 +63,12 @@ export async function loadRsvpPage(actor: Actor, link: RsvpLinkView, draftId: st
     messages,
     join,
   }
+}
+
+/** The board may have got an open topic in another way, such as from an earlier request. */
+async function loadTopicsStillOpen(link: RsvpLinkView) {
+  const found = await Promise.all(link.openTopics.map((title) => getSentTopic(link, title)))
+  return link.openTopics.filter((_, at) => !found[at]?.isOnBoard)
 }
 
 /** The guest's topics from earlier events, if they have a seat or wait for one. */

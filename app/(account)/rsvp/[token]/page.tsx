@@ -1,7 +1,8 @@
 import type { Metadata } from 'next'
+import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { FutureEventsOffer } from '#app/_shared/future-events-offer.tsx'
-import { brokenLinkPage } from '#app/_shared/guard'
+import { brokenLinkPage, requireMember } from '#app/_shared/guard'
 import { StillModerating } from '#app/_shared/still-moderating.tsx'
 import { withLoadablePictures } from '#app/(account)/loadable-pictures'
 import { CarryOverQuestions } from '#components/board/topics/carry-over-questions.tsx'
@@ -16,7 +17,7 @@ import { Page } from '#components/layout/page.tsx'
 import { titleWithResult } from '#components/layout/title-and-preview-metadata.ts'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { getSentTopic } from '#domains/board/queries-sent-topic'
-import { getRsvpLinkPageData, type RsvpLinkView } from '#domains/events/pages/queries'
+import { getOwnRsvpPath, getRsvpLinkPageData, type RsvpLinkView } from '#domains/events/pages/queries'
 import { mayHaveSentTopic, rsvpOutcomeOf } from '#domains/events/rsvp/view-outcome'
 import { callLinkHintForViewer } from '#domains/events/venue/api'
 import { currentSite } from '#domains/site/cached-settings'
@@ -26,13 +27,15 @@ import { currentActor, currentBrowserHash } from '#lib/http/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { statusOf } from '#lib/http/response/problem-response'
 import { readSentTopic } from '#lib/http/sent-topic'
-import { newId } from '#lib/ids'
+import { isId, newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { loadRsvpPage, type RsvpPageData } from './load-rsvp-page.ts'
 
 // Cached, because metadata and page both need it.
-const readLink = cache(async (token: string) => getRsvpLinkPageData(await currentActor(), token))
+const readLink = cache(async (token: string) =>
+  getRsvpLinkPageData(await currentActor(), token, await currentBrowserHash()),
+)
 
 export async function generateMetadata({ params, searchParams }: PageProps<'/rsvp/[token]'>): Promise<Metadata> {
   const link = await readLink((await params).token)
@@ -44,6 +47,8 @@ export async function generateMetadata({ params, searchParams }: PageProps<'/rsv
 export default async function RsvpPage({ params, searchParams }: PageProps<'/rsvp/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
+  if (isId(token)) return returnFromSignIn(token)
+
   const query = await searchParams
   const actor = await currentActor()
 
@@ -73,8 +78,10 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         checkedNameWithCode={query.named === '1'}
         done={done}
         sentTopic={await getSentTopic(link, sent)}
-        changeId={draft?.values.id || newId()}
-        changing={query.change !== undefined || draft?.values.action === 'change'}
+        changing={
+          query.change !== undefined ||
+          (draft?.values.action === 'change' && !link.openTopics.includes(draft.values.replaces ?? ''))
+        }
         signedInAs={actor.kind === 'member' ? actor.email : null}
         membersOnly={isMembersOnly(await currentSite())}
         isOutsider={page.isOutsider}
@@ -111,6 +118,16 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
       )}
     </Page>
   )
+}
+
+/** Leads on from the address without a token that `paths.signInToRsvp` returns to. */
+async function returnFromSignIn(id: string): Promise<ReactNode> {
+  const path = await getOwnRsvpPath(await requireMember(paths.rsvp(id)), id)
+  if (path) redirect(path)
+
+  return brokenLinkPage({
+    lead: t('You’re signed in with another email address. Sign out, then open the link in your email again.'),
+  })
 }
 
 function PlaceAndDetails({ page }: { page: RsvpPageData }): ReactNode {

@@ -149,6 +149,7 @@ export const actByLink = operation({
         'bring',
         'let-go',
       ]),
+      topicRefused: z.string().optional().describe('The code of the reason why `confirm` did not post the topic.'),
     }),
   },
   refusals: {

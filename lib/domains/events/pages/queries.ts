@@ -20,6 +20,7 @@ import { checkMaySeeGuests } from '#domains/events/roles/queries'
 import type { EventRole } from '#domains/events/roles/rules'
 import { listRolesLostOnCancel } from '#domains/events/roles/store'
 import { readNameChoice } from '#domains/events/rsvp/name-choice'
+import { getKeptTopics, type KeptTopics } from '#domains/events/rsvp/open-topics'
 import { previewCancellationUndo } from '#domains/events/rsvp/queries-undo-cancellation'
 import { sentFormOf } from '#domains/events/rsvp/sent-form'
 import { findRsvpLink, hasPrivilegedRole, type RsvpLink } from '#domains/events/rsvp/store'
@@ -46,7 +47,7 @@ import type { EventPageView, NameChoice, UpcomingRsvp } from '#domains/events/vi
 import { checkMayJoin } from '#domains/people/person/membership'
 import { findPersonByEmail } from '#domains/people/person/store'
 import { getSite } from '#domains/site/queries'
-import { type Actor, isOrganizer, isSignedInAs } from '#lib/auth/actor'
+import { type Actor, isOrganizer, isOwnEmail } from '#lib/auth/actor'
 import { checkToken, readToken, tokenGivesSeat } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import type { Person, Rsvp, RsvpRequest } from '#lib/db/generated/client'
@@ -127,6 +128,15 @@ export async function getMyRsvpLink(actor: Actor, event: Pick<EventPageView, 'id
   return row && rsvp && paths.rsvp(rsvpToken({ ...rsvp, event: row }))
 }
 
+/** The page of an RSVP or request, by its id alone. Null unless the actor is signed in with its address. */
+export async function getOwnRsvpPath(actor: Actor, id: string): Promise<string | null> {
+  const link = await findRsvpLink(db(), id)
+  if (!link || !isOwnEmail(actor, link.email)) return null
+
+  const { eventId, endsAt, email, generation } = link
+  return paths.rsvp(rsvpToken({ id, event: { id: eventId, endsAt }, person: { email }, generation }))
+}
+
 /** The actor's RSVPs to events that are not over. */
 export async function getMyRsvps(actor: Actor): Promise<UpcomingRsvp[]> {
   return actor.kind === 'member' ? rows.listMyRsvps(actor.id) : []
@@ -146,12 +156,12 @@ export async function getSeriesForRegularSignup(actor: Actor): Promise<RegularSe
   }))
 }
 
-export type RsvpLinkView = {
+export type RsvpLinkView = KeptTopics & {
+  /** The id of the link's RSVP or request. */
+  id: string
   /** Until Confirm: the board's guest whose browser sent the form. */
   guestId?: string
   state: GuestState
-  /** The guest's topics that are held back until the RSVP is approved. Null for one that the link must not show. */
-  heldTopics: (string | null)[]
   /** Whether whoever has this link may take part as its guest. The links on its page do only if it does. */
   givesSeat: boolean
   /** Leads to the board, and names the seat there if this link gives it. */
@@ -200,10 +210,14 @@ export type RsvpLinkView = {
 }
 
 /** The data for the page of an RSVP link. Writes nothing, since email programs open links too. */
-export async function getRsvpLinkPageData(actor: Actor, token: string): Promise<Result<RsvpLinkView>> {
+export async function getRsvpLinkPageData(
+  actor: Actor,
+  token: string,
+  browserHash: string | null = null,
+): Promise<Result<RsvpLinkView>> {
   const checked = await checkRsvpLink(token)
   if (!checked.ok) return checked
-  const { link, givesSeat } = checked.value
+  const { id, link, givesSeat } = checked.value
 
   const row = await findEvent(link.eventId)
   const event = row && (await rows.readEvent(row.slug, link.rsvp?.personId ?? null))
@@ -217,11 +231,12 @@ export async function getRsvpLinkPageData(actor: Actor, token: string): Promise<
   const awaitsConfirm = request !== null && request.confirmedAt === null
 
   return ok({
+    id,
     ...requestedDetailsOf(request),
+    ...(await getKeptTopics(actor, rsvp && { ...rsvp, email: link.email }, row, browserHash)),
     ...(request?.guestId && { guestId: request.guestId }),
     ...boardAndEventPathsOf(row, givesSeat ? rsvp : null),
     state: rsvp && person && !awaitsConfirm ? guestState(rsvp, person) : 'unconfirmed',
-    heldTopics: await visibleHeldTopicsOf(actor, rsvp, row),
     earlierAnswers: rsvp ? await readEarlierAnswersForForm(row, rsvp.personId) : undefined,
     givesSeat,
     undo: rsvp && (await previewCancellationUndo(rsvp)),
@@ -249,7 +264,7 @@ function nameChoiceOfLink(choice: NameChoice, mayActForGuest: boolean): NameChoi
 }
 
 /** Finds the request or RSVP that a token names, unless the token is wrong or has expired. */
-async function checkRsvpLink(text: string): Promise<Result<{ link: RsvpLink; givesSeat: boolean }>> {
+async function checkRsvpLink(text: string): Promise<Result<{ id: string; link: RsvpLink; givesSeat: boolean }>> {
   const token = readToken(text)
   const link = token && (await findRsvpLink(db(), token.id))
 
@@ -258,7 +273,7 @@ async function checkRsvpLink(text: string): Promise<Result<{ link: RsvpLink; giv
     return fail('conflict', 'link-expired', t('This event is over, so its link no longer works.'))
 
   const admitted = await checkMayJoin(db(), link.email)
-  return admitted.ok ? ok({ link, givesSeat: tokenGivesSeat(token, rsvpTokenScope(link)) }) : admitted
+  return admitted.ok ? ok({ id: token.id, link, givesSeat: tokenGivesSeat(token, rsvpTokenScope(link)) }) : admitted
 }
 
 /** What the guest entered in the RSVP form. Confirming takes care of the topic and the subscription. */
@@ -284,20 +299,6 @@ async function asksIfStillComing(rsvp: Rsvp | null, event: EventRow): Promise<bo
   if (!rsvp || event.status !== 'published') return false
 
   return shouldAskIfStillComing(rsvp, event.startsAt, new Date()) && !(await hasFewerReminders(event.id))
-}
-
-/** If the board will hide who proposed a topic, only its signed-in author sees the title. */
-async function visibleHeldTopicsOf(
-  actor: Actor,
-  rsvp: Rsvp | null,
-  event: { id: string; chathamHouse: boolean },
-): Promise<(string | null)[]> {
-  if (!rsvp?.heldTopics.length) return []
-  if (isSignedInAs(actor, rsvp.personId)) return rsvp.heldTopics
-
-  const settings = (await db().board.findUnique({ where: { id: event.id } })) ?? (await getSite()).board
-  const hidesAuthors = event.chathamHouse || settings.authorsHidden || settings.topicsHidden
-  return rsvp.heldTopics.map((title) => (hidesAuthors ? null : title))
 }
 
 function existingGuestDetailsOf(person: Person, rsvp: Rsvp | null, typed: string): RsvpLinkView['known'] {

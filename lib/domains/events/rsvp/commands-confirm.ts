@@ -12,7 +12,6 @@ import {
   type OwnSeatChoices,
   seatOrWaitlistGuests,
 } from '#domains/events/seats-and-waitlist/commands-seat-or-waitlist'
-import { rsvpTopicId } from '#domains/events/seats-and-waitlist/queries-topic-id'
 import { lockSeats } from '#domains/events/seats-and-waitlist/store'
 import { findRsvps } from '#domains/events/store'
 import { unblockConfirmedAddresses } from '#domains/mail/unblock-address'
@@ -31,16 +30,19 @@ import { resolveRsvpLink } from './commands.ts'
 import { batchRsvpsByEvent } from './commands-batch-by-event.ts'
 import { changePlusOnes } from './commands-guest-changes.ts'
 import {
-  type GuestProfileInput,
+  type GuestCall,
+  type GuestNameInput,
   type LinkContext,
   noSession,
   type RsvpActionResult,
-  saveGuestNameAndTopic,
+  saveGuestName,
+  saveGuestTopic,
 } from './commands-name-and-topic.ts'
+import { keepOpenTopic } from './open-topics.ts'
 import { findRsvpRequests, hasPrivilegedRole, markRsvpRequestsConfirmed } from './store.ts'
 
-type ConfirmInput = GuestProfileInput &
-  OwnSeatChoices & {
+type ConfirmInput = GuestNameInput &
+  OwnSeatChoices & { topic?: string | null | undefined } & {
     [Choice in 'subscribe' | 'asPlusOne' | 'replacePlusOnes' | 'moveVotes' | 'useTypedName']?: boolean | undefined
   }
 
@@ -124,7 +126,7 @@ async function confirmRsvpBatch(
   }
   await createSessions(tx, sessions, seats.now)
 
-  return ok(locked.map(({ email }) => resultsByEmail.get(email) ?? { ...noSession, isRepeat: true }))
+  return ok(locked.map(({ email }) => resultsByEmail.get(email) ?? noSession))
 }
 
 function voteMoveOf({ input, request, person }: SeatedAttempt): Pick<RsvpActionResult, 'voteMove'> {
@@ -231,22 +233,35 @@ async function finishGuest(
     hasSession: actor.kind === 'member',
   })
 
-  const profile = { ...input, name: nameAfterConfirming(attempt) }
-  const saved = await saveGuestNameAndTopic(tx, actor, person, profile, {
-    eventId,
-    commandId: rsvpTopicId(eventId, person.id, input.topic ?? ''),
-    role: hasRole,
-    signsIn,
-    topics: attempt.topics,
-  })
-  if (!saved.ok) return saved
+  const call = { actor, person, eventId, role: hasRole, signsIn }
+  const renamed = await saveGuestName(tx, call, { ...input, name: nameAfterConfirming(attempt) })
+  if (!renamed.ok) return renamed
+  const topic = await postOrKeepTopic(tx, { ...call, person: renamed.value }, attempt)
 
   if (input.subscribe ?? request.subscribe)
     await subscribeConfirmedEmail(tx, { email, source: 'rsvp', askedAt: request.createdAt }, attempt.address)
 
-  if (signsIn) return ok({ session: { id: newId(), email } })
-  if (earlierRsvp) return ok({ ...noSession, outcome: plusOnes === null ? 'unchanged' : 'plus-one' })
-  return ok(noSession)
+  if (signsIn) return ok({ ...topic, session: { id: newId(), email } })
+  if (earlierRsvp) return ok({ ...topic, ...noSession, outcome: plusOnes === null ? 'unchanged' : 'plus-one' })
+  return ok({ ...topic, ...noSession })
+}
+
+/** Decides what becomes of a request's topic. One that isn't posted or held stays open, and never costs the seat. */
+async function postOrKeepTopic(
+  tx: Tx,
+  call: GuestCall,
+  { input, request, person, isNewPerson, topics }: SeatedAttempt,
+): Promise<Pick<RsvpActionResult, 'topic' | 'topicRefused'>> {
+  const { topic = request.topic } = input
+  if (!topic) return {}
+
+  // It may be someone else's, so it is posted only from a field.
+  const cameUnderOtherName = !input.topic && !isNewPerson && differsFromAccountName(person, request.name)
+  const placed = cameUnderOtherName ? null : await saveGuestTopic(tx, call, { topic }, topics)
+  if (placed?.ok) return { topic }
+
+  await keepOpenTopic(tx, request.id, topic)
+  return { topicRefused: placed?.failure.code ?? 'other-name' }
 }
 
 /** The new number of plus-ones for the RSVP that the address already has. Null if nothing changes. */

@@ -20,12 +20,14 @@ import {
   switchSeatModeByLink,
 } from './commands-guest-changes.ts'
 import {
-  type GuestProfileInput,
+  type GuestNameInput,
+  type GuestTopicInput,
   type LinkContext,
   noSession,
   notApproved,
   type RsvpActionResult,
-  saveGuestNameAndTopic,
+  saveGuestName,
+  saveGuestTopic,
 } from './commands-name-and-topic.ts'
 import { hasPrivilegedRole } from './store.ts'
 
@@ -72,7 +74,7 @@ function applySeatActionByLink(
 async function saveNameAndTopicByLink(
   actor: Actor,
   token: string,
-  answers: GuestProfileInput,
+  answers: GuestNameInput & GuestTopicInput,
   { topics }: LinkContext,
   also: (tx: Tx) => Promise<Result<null>> = async () => ok(null),
 ): Promise<Result<RsvpActionResult>> {
@@ -85,10 +87,15 @@ async function saveNameAndTopicByLink(
     const person = rsvp && (await lockPerson(tx, rsvp.personId))
     if (!person) return fail('conflict', 'not-confirmed', t('Confirm your RSVP first.'))
     if (person.removedAt) return personBlockedError()
-    const role = await hasPrivilegedRole(tx, person)
-    const call = { eventId, commandId: answers.id ?? newId(), role, signsIn: false, topics }
-    const result = await saveGuestNameAndTopic(tx, actor, person, answers, call)
-    return result.ok ? withoutSession(await also(tx)) : result
+
+    const call = { actor, person, eventId, role: await hasPrivilegedRole(tx, person), signsIn: false }
+    const renamed = await saveGuestName(tx, call, answers)
+    if (!renamed.ok) return renamed
+    const placed = await saveGuestTopic(tx, { ...call, person: renamed.value }, answers, topics)
+    if (!placed.ok) return placed
+
+    const done = await also(tx)
+    return done.ok ? ok({ ...noSession, ...(answers.topic && { topic: answers.topic }) }) : done
   })
 }
 

@@ -5,7 +5,6 @@ import type { Person, Rsvp } from '#lib/db/generated/client'
 import { enqueueJob } from '#lib/jobs/queue'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { rsvpTopicId } from './queries-topic-id.ts'
 import { lockSeats } from './store.ts'
 
 type TopicRef = { boardId: string; topicId: string }
@@ -16,9 +15,10 @@ type Proposal = { boardId: string; personId: string; name: string; nameHidden: b
  * passes them in, because lib/domains/events may not import lib/domains/board.
  */
 export type GuestTopics = {
+  /** Proposes nothing that the board already has. `id` is set if a program has chosen the topic's id. */
   propose(
     tx: Tx,
-    topic: Proposal & { title: string; commandId: string; byRsvpLink?: boolean },
+    topic: Proposal & { title: string; id?: string | undefined; byRsvpLink?: boolean },
   ): Promise<Result<unknown>>
   bring(
     tx: Tx,
@@ -75,10 +75,7 @@ export async function postPendingRsvpTopics(rsvpId: string, board: GuestTopics):
       going,
     }
     const heldTopics: string[] = []
-    for (const title of rsvp.heldTopics) {
-      const commandId = rsvpTopicId(rsvp.eventId, person.id, title)
-      if (!(await board.propose(tx, { ...author, title, commandId })).ok) heldTopics.push(title)
-    }
+    for (const title of rsvp.heldTopics) if (!(await board.propose(tx, { ...author, title })).ok) heldTopics.push(title)
     await tx.rsvp.update({ where, data: { heldTopics } })
   })
 }

@@ -21,7 +21,10 @@ export function isSignInRequestOpen(request: SignInState, now: Date): boolean {
 }
 
 export function wrongCodeError(left: number): ReturnType<typeof fail> {
-  const message = t('That’s not the right code. {left, plural, one {# try left.} other {# tries left.}}', { left })
+  const message = t(
+    'That’s not the right code. {left, plural, one {# try left.} other {# tries left.}} Use the newest email’s code, or any email’s link.',
+    { left },
+  )
   return fail('invalid', 'wrong-code', message, { fields: { code: [message] } })
 }
 

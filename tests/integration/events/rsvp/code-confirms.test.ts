@@ -121,7 +121,7 @@ it('shows only the topic that the board got, if a form is corrected and sent aga
   const id = newId()
   for (const topic of ['Laeses', 'Leases']) await press({ action: 'change', id, topic })
   expect((await topicTitles()).sort()).toEqual(['Clock skwe', 'Laeses'])
-  expect(await shown()).toEqual({ title: 'Laeses', isOnBoard: true })
+  expect(await shown()).toBeNull()
 })
 
 it('asks an organizer where one approves', async () => {

@@ -88,7 +88,7 @@ it('merges repeated requests for an event into one RSVP, also in parallel', asyn
   }
 })
 
-it('rolls back if the board refuses the topic, and works without it', async () => {
+it('confirms if the board refuses the topic, but rolls a change back', async () => {
   const event = await anEvent()
   const { link } = await aRequest(event, 'ana@example.org', { topic: 'Late' })
   const { link: other } = await aRequest(event, 'bo@example.org', { topic: 'Early' })
@@ -97,10 +97,7 @@ it('rolls back if the board refuses the topic, and works without it', async () =
     where: { id: event.id },
     data: { stage: 'closed', phase: 'closed', proposing: false, closedAt: new Date() },
   })
-  const before = await fingerprint(databaseUrl)
-  expect(codeOf(await confirm(link, { topic: 'Late' }))).not.toBe('ok')
-  expect(await fingerprint(databaseUrl)).toEqual(before)
-  valued(await confirm(link))
+  expect(valued(await confirm(link, { topic: 'Late' })).topicRefused).toBe('board-closed')
   expect(await rsvpsOf(event)).toHaveLength(2)
 
   const known = await fingerprint(databaseUrl, ['public."RateLimit"'])
@@ -115,8 +112,7 @@ it('lets only guests with a seat propose if the board requires an RSVP', async (
   valued(await confirm(link, { topic: 'Leases' }))
   await db().board.update({ where: { id: event.id }, data: { admission: 'rsvps' } })
   const { link: waits } = await aRequest(event, 'bo@example.org', { topic: 'Quorums' })
-  expect(codeOf(await confirm(waits, { name: 'Bo', topic: 'Quorums' }))).toBe('rsvps-only')
-  valued(await confirm(waits, { name: 'Bo' }))
+  expect(valued(await confirm(waits, { name: 'Bo', topic: 'Quorums' })).topicRefused).toBe('rsvps-only')
   const propose = { action: 'change', topic: 'Fences' } as const
   expect(codeOf(await actByRsvpLink(visitor, waits, propose, 'a test'))).toBe('rsvps-only')
   expect(codeOf(await actByRsvpLink(visitor, link, propose, 'a test'))).toBe('ok')

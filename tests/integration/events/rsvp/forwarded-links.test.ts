@@ -75,9 +75,9 @@ it('lets organizers confirm a seat by link, but only under their own name', asyn
     name: 'Ana',
     topic: 'Tea',
   })
-  expect(codeOf(await act(link, 'confirm', { name: 'Ana', topic: 'Tea' }))).toBe('sign-in-for-that')
-  expect(await rsvpsOf(event)).toEqual([])
-  valued(await act(link, 'confirm', { name: 'Somebody Else' }))
+  expect(valued(await act(link, 'confirm', { name: 'Somebody Else', topic: 'Tea' })).topicRefused).toBe(
+    'sign-in-for-that',
+  )
   expect(await rsvpsOf(event)).toMatchObject([{ status: 'going', person: { name: 'Ana' } }])
   expect(await db().topic.count()).toBe(0)
 })
@@ -96,8 +96,7 @@ it('accepts a topic only while Confirm signs the member in', async () => {
   const { link: late, request } = await aRequest(other, email)
   await db().rsvpRequest.update({ where: { id: request.id }, data: { createdAt: fromNow(-2 * day) } })
   expect(valued(await getRsvpLinkPageData(visitor, late))).toMatchObject({ mayActForGuest: false, first: false })
-  expect(codeOf(await act(late, 'confirm', { topic: 'Milk' }))).toBe('sign-in-for-that')
-  valued(await act(late, 'confirm'))
+  expect(valued(await act(late, 'confirm', { topic: 'Milk' })).topicRefused).toBe('sign-in-for-that')
 })
 
 it('keeps the name of the request if Confirm has none', async () => {

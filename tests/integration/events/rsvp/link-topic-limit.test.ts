@@ -47,7 +47,7 @@ it('does not count them when a topic is brought back either', async () => {
 
 it('allows 30 topics with the guest’s name', async () => {
   const { press } = await aLink({ topics: 29 })
-  expect([await press(propose), await press(propose)]).toEqual(['ok', 'too-many-topics'])
+  expect([await press(propose), await press({ ...propose, topic: 'Cups' })]).toEqual(['ok', 'too-many-topics'])
 })
 
 it('leaves room for members, since its own topics don’t count under the Chatham House Rule', async () => {

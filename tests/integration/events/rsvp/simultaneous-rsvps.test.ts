@@ -120,7 +120,7 @@ it('refuses only those who are refused alone, and keeps nothing of them', async 
   await aMember('Olga', 'organizer')
   const presses = [
     await confirms(event, 'ana'),
-    await confirms(event, 'olga', { topic: 'Not signed in' }),
+    await confirms(event, 'olga', { named: true }),
     await confirms(event, 'cy', { plusOnes: 1 }),
     await confirms(event, 'mal'),
     await confirms(event, 'bo'),

@@ -6,7 +6,6 @@ import { seatCookieFor } from '#domains/events/rsvp/remembered-seat'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitBoardJoins } from '#lib/http/rate-limits'
 import { saveSentTopic } from '#lib/http/sent-topic'
-import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
@@ -24,11 +23,11 @@ export const POST = handleForm(
 
     const { event, email } = invitation.value
     const claim = await readClaim(request.headers.get('cookie'), event.id)
-    const topic = { id: body.id ?? newId(), title: body.topic }
+    const topic = { id: body.id, title: body.topic }
     const proposed = await proposeFromInvitation({ claim, email, browser: browser.hash }, event.id, topic)
     if (!proposed.ok) return proposed
 
-    await saveSentTopic(browser.hash, token, topic)
+    await saveSentTopic(browser.hash, token, topic.title)
 
     const { seatBrowser } = proposed.value
     const cookies =

@@ -25,7 +25,6 @@ async function signIn(): Promise<void> {
   await fill('Email', 'someone@example.org')
   await press('Email me a code')
   await fill('Code', '123456')
-  await press('Sign in')
 }
 
 it.each<[string, Partial<Settings>]>([
@@ -97,5 +96,9 @@ it.each([
   [4, '4 tries left.'],
   [1, '1 try left.'],
 ])('says after a wrong code how many tries are left: %i', (left, words) => {
-  expect(wrongCodeError(left)).toMatchObject({ failure: { fields: { code: [`That’s not the right code. ${words}`] } } })
+  expect(wrongCodeError(left)).toMatchObject({
+    failure: {
+      fields: { code: [`That’s not the right code. ${words} Use the newest email’s code, or any email’s link.`] },
+    },
+  })
 })

@@ -63,7 +63,6 @@ function untouchedConfirmOf(link: RsvpLinkView, { named = false, timeZone }: Cod
   return {
     action: 'confirm',
     name: link.name,
-    topic: link.topic || undefined,
     plusOnes: link.plusOnes,
     named,
     wasNamed: link.nameChoice?.named,
