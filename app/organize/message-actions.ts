@@ -1,12 +1,13 @@
 'use server'
 
-import { redirect } from 'next/navigation'
+import { refresh } from 'next/cache'
+import { RedirectType, redirect } from 'next/navigation'
 import { runForm } from '#app/_shared/run-form'
 import type { FormState } from '#components/ui/form/form-state.ts'
 import {
   cancelScheduledMessage,
   deleteMessageDraft,
-  saveOrSendPreviewedMessage,
+  saveOrSendMessageByButton,
   stopWaitingMessage,
   takeMessageOffRsvpPage,
 } from '#domains/events/messages/commands'
@@ -16,14 +17,17 @@ import { readTopicTeaser } from '#domains/notes/highlights/queries-teaser'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 
-// The timestamp gives each success its own URL, so that the page resets the form.
-const redirectToMessage = (eventId: string | null, id: string, what: string) =>
-  redirect(`${paths.organizeMessage(eventId, id)}?done=${what}&at=${Date.now()}`)
+/** A message has one entry in the browser's history, and no cached copy, so that Back shows no earlier state of it. */
+function redirectToMessage(eventId: string | null, id: string, what: string): never {
+  refresh()
+  // The timestamp gives each success its own URL, so that the page resets the form.
+  redirect(`${paths.organizeMessage(eventId, id)}?done=${what}&at=${Date.now()}`, RedirectType.replace)
+}
 
 /** Depending on the button, saves a message, sends it to its recipients, or sends the organizer a test. */
 export async function write(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, messageBody, {
-    command: saveOrSendPreviewedMessage,
+    command: saveOrSendMessageByButton,
     done: ({ eventId, id, intent, date }, { needsPreview }, values) => {
       if (intent === 'try') return { failure: null, values }
       if (intent === 'save') return redirectToMessage(eventId, id, 'saved')

@@ -115,15 +115,18 @@ export function choseToBeNamed({ showsName, chathamHouse, before: event }: Meeti
   return showsName.get(person.name) ?? (person.remembersName === true && !chathamHouse && !isAddedAtDoor(event, person))
 }
 
-/** Canceling before the start takes back taking part, also for a guest in a browser with the same link. */
+const isRemoved = (rsvp: ReturnType<typeof rsvpOf>): boolean => rsvp?.status === 'cancelled' && !rsvp.cancelledFrom
+
+/** Being removed, or canceling before the start, takes back taking part, also for a guest in a browser with the same link. */
 function updateWithdrawals(world: World, before: StoredEvent, event: StoredEvent): void {
   const { active, early, rated, checkedIn, withdrawn } = meetingOf(world, event)
 
-  for (const { name, account } of hasStarted(event) ? [] : world.users) {
+  for (const { name, account } of world.users) {
     const was = account && rsvpOf(before, account)
     if (!was || was.status === 'cancelled' || rsvpOf(event, account)?.status !== 'cancelled') continue
+    if (hasStarted(event) && !isRemoved(rsvpOf(event, account))) continue
     const missedOffer = was.offeredUntil !== null && was.offeredUntil.getTime() <= Date.now()
-    if (missedOffer) continue
+    if (missedOffer && !isRemoved(rsvpOf(event, account))) continue
 
     checkedIn.delete(name)
     withdrawn.add(name)
@@ -207,15 +210,18 @@ export function recordMeetings(world: World): void {
 export function countHeads(world: World, event: StoredEvent): number | null {
   const { active, checkedIn, walkIns, unmerged } = meetingOf(world, event)
   // Until “That’s me”, the board knows someone who has signed in only by their typed name.
-  const isKnown = (name: string) => checkedIn.has(name) || (active.has(name) && !unmerged.has(name))
-  const members = world.users.flatMap(({ name, account }) => (account && isKnown(name) ? account : []))
+  const isKnown = (name: string, account: { id: string }) =>
+    checkedIn.has(name) || (active.has(name) && !unmerged.has(name) && !isRemoved(rsvpOf(event, account)))
+  const members = world.users.flatMap(({ name, account }) => (account && isKnown(name, account) ? account : []))
   const arrived = members.filter(({ name }) => checkedIn.has(name))
   const hasDoor = walkIns > 0 || arrived.some(({ name }) => checkedIn.get(name) === 'door')
   // Undo changes the people on paper too, so they are read from the board.
   const onBoard = active.size > 0 ? active.size + (event.board?.paperVoters ?? 0) : 0
   if (!hasDoor && onBoard < 2 && !(event.mode === 'online' && arrived.length > 0)) return null
 
-  const plusOnes = arrived.reduce((sum, member) => sum + (rsvpOf(event, member)?.plusOnes ?? 0), 0)
+  const plusOnes = arrived
+    .flatMap((member) => rsvpOf(event, member) ?? [])
+    .reduce((sum, rsvp) => sum + Math.min(rsvp.plusOnes, rsvp.plusOnesCame ?? rsvp.plusOnes), 0)
   const heads = Math.max(members.length + walkIns + plusOnes, onBoard)
   return hasDoor || heads > 1 ? heads : null
 }

@@ -3,7 +3,7 @@ import { addWalkIn, checkIn } from '#domains/events/check-in/commands'
 import { newId } from '#lib/ids'
 import { meetingOf, recordCheckIn } from '#tests/season/meetings'
 import { userStep } from '#tests/season/step'
-import { absentName, actorOf, organizerName } from '#tests/season/users'
+import { absentName, actorOf } from '#tests/season/users'
 import { newWord, plant } from '#tests/season/words'
 import { names, rsvpOf } from '#tests/season/world'
 
@@ -30,14 +30,18 @@ const walkIn = (words: string, ...owners: (string | null)[]) =>
     async ({ world, user, event }, { addressOf }) => {
       const word = newWord(world, 'walk-in', user.name, event.id)
       const owner = world.users.find(({ name }) => name === addressOf)?.account
-      const done = await addWalkIn(actorOf(user), event.id, { id: newId(), name: word.text, email: owner?.email })
+      // The absent member gives their own name. Any other address comes with a partner's.
+      const isOwner = owner && addressOf === absentName
+      const name = isOwner ? owner.name : word.text
+      const done = await addWalkIn(actorOf(user), event.id, { id: newId(), name, email: owner?.email })
       if (!done.ok) return done
-      plant(world, word)
 
-      // Only for an organizer does an address check in a guest who is listed under another name.
       const meeting = meetingOf(world, event)
-      if (owner && (user.name === organizerName || !rsvpOf(event, owner))) recordCheckIn(meeting, owner.name, 'door')
-      else meeting.walkIns++
+      if (isOwner) recordCheckIn(meeting, owner.name, 'door')
+      else {
+        plant(world, word)
+        meeting.walkIns++
+      }
       return done
     },
   )

@@ -101,19 +101,14 @@ const table: Record<string, Row> = {
     kinds: ['name'],
     allows: (one) => one.is.moderator && isListed(one),
   },
-  'Hosts see the names of guests and helpers, but not whose address was typed at the door': {
+  'Hosts see the names of guests and helpers': {
     kinds: ['name'],
     allows: ({ owner, is, event }) => {
       const { id = '' } = owner.account ?? {}
-      return is.host && (rsvpOf(event, { id })?.doorName === null || event.helpers.includes(id))
+      return is.host && (rsvpOf(event, { id }) !== undefined || event.helpers.includes(id))
     },
   },
   'Hosts see the names that were typed at the door': { kinds: ['walk-in'], allows: ({ is }) => is.host },
-  'A walk-in sees the name under which they were checked in': {
-    kinds: ['walk-in'],
-    allows: ({ word, reader, event }) =>
-      event.rsvps.some((rsvp) => rsvp.personId === reader.account?.id && rsvp.doorName === word.text),
-  },
   'Organizers see every name and address': { kinds: ['name', 'address'], allows: ({ is }) => is.organizer },
   'An invitation shows whose it is, also if they forward it': {
     kinds: ['name', 'address'],

@@ -29,7 +29,7 @@ type CheckInListProps = {
 /** The guest list for check-in. A check-in shows at once, and its request is retried until it is saved. */
 export function CheckInList(props: CheckInListProps): ReactNode {
   const { eventId, list, past, hybrid, opens, isOrganizer, approve } = props
-  const { shown, total, unsaved, signedOut, refused, setCheckedIn, add } = useCheckIns(eventId, list)
+  const { shown, total, unsaved, signedOut, refused, remarks, setCheckedIn, add } = useCheckIns(eventId, list)
   const [typed, setTyped] = useState('')
   const found = searchCheckInList(shown, typed)
 
@@ -52,6 +52,7 @@ export function CheckInList(props: CheckInListProps): ReactNode {
       {opens ? (
         <WalkInForm
           opens={opens}
+          remarks={remarks}
           missing={found.length === 0 ? typed.trim() : ''}
           add={(who) => {
             setTyped('')
@@ -72,6 +73,7 @@ export function CheckInList(props: CheckInListProps): ReactNode {
             guest={guest}
             isOrganizer={isOrganizer}
             onPress={() => setCheckedIn({ personId: guest.personId, came: !guest.checkedIn })}
+            onCount={(plusOnesHere) => setCheckedIn({ personId: guest.personId, came: true, plusOnesHere })}
           >
             {isOrganizer && !past && guest.state === 'to-approve' ? (
               <ApproveForm

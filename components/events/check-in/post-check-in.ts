@@ -1,14 +1,16 @@
 import type { PendingCheckIn } from '#domains/events/check-in/view'
 import { paths } from '#lib/paths'
 
+/** `personId` is the id that the server gave a walk-in guest, or else null. */
+export type SavedCheckIn = { kind: 'saved'; personId: string | null; addressOwner?: string | undefined }
+
 export type CheckInOutcome =
-  /** `personId` is the id that the server gave a walk-in guest, or else null. */
-  | { kind: 'saved'; personId: string | null }
+  | SavedCheckIn
   | { kind: 'refused'; code: string; detail: string | undefined }
   | { kind: 'signed-out' }
   | { kind: 'try-again' }
 
-type AnswerBody = { personId?: string; code?: string; detail?: string } | null
+type AnswerBody = { personId?: string; addressOwner?: string; code?: string; detail?: string } | null
 
 /** Sends a check-in. Only the site's own JSON counts as an answer: a Wi-Fi's sign-in page also has status 200. */
 export async function postCheckIn(eventId: string, checkIn: PendingCheckIn): Promise<CheckInOutcome> {
@@ -30,7 +32,8 @@ export async function postCheckIn(eventId: string, checkIn: PendingCheckIn): Pro
 function successOf(checkIn: PendingCheckIn, body: AnswerBody): CheckInOutcome {
   if ('personId' in checkIn) return body === null ? { kind: 'saved', personId: null } : { kind: 'try-again' }
 
-  return body?.personId ? { kind: 'saved', personId: body.personId } : { kind: 'try-again' }
+  const { personId, addressOwner } = body ?? {}
+  return personId ? { kind: 'saved', personId, addressOwner } : { kind: 'try-again' }
 }
 
 function failureOf(status: number, body: AnswerBody): CheckInOutcome {

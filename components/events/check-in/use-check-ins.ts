@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import {
   addPendingCheckIn,
+  type CheckInInput,
   type CheckInListView,
   type CheckInRow,
   type PendingCheckIn,
@@ -13,7 +14,10 @@ import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { withLabel } from '#lib/text/wording'
 import { t } from '#lib/translation/t'
-import { postCheckIn } from './post-check-in.ts'
+import { postCheckIn, type SavedCheckIn } from './post-check-in.ts'
+
+/** `wasHere` says that they had been checked in before. `addressOwner` is who else their address belongs to. */
+export type WalkInRemark = WalkInInput & { wasHere: boolean; addressOwner: string | undefined }
 
 /** How often to poll for other hosts' check-ins, and to retry unsaved ones. */
 const syncIntervalMs = 5_000
@@ -45,7 +49,9 @@ type CheckInState = {
   signedOut: boolean
   /** Why the server rejected the last check-in, or null if it accepted it. */
   refused: string | null
-  setCheckedIn: (checkIn: { personId: string; came: boolean }) => void
+  /** The walk-ins since the last `add` whom the server didn't add as they were typed. */
+  remarks: readonly WalkInRemark[]
+  setCheckedIn: (checkIn: CheckInInput) => void
   /** Adds someone who came without an RSVP. Returns a temporary person id, with which the check-in can be undone. */
   add: (who: Omit<WalkInInput, 'id'>) => string
 }
@@ -60,6 +66,11 @@ export function useCheckIns(eventId: string, initial: CheckInListView): CheckInS
   const [checkIns, setCheckIns] = useState<readonly PendingCheckIn[]>([])
   const [signedOut, setSignedOut] = useState(false)
   const [refused, setRefused] = useState<string | null>(null)
+  const [remarks, setRemarks] = useState<readonly WalkInRemark[]>([])
+  const savedRows = useRef(guests)
+  useEffect(() => {
+    savedRows.current = guests
+  }, [guests])
   const pending = useRef<readonly PendingCheckIn[]>([])
   const busy = useRef(false)
   /** Maps the temporary ids of walk-in guests added on this page to the ids that the server gave them. */
@@ -74,14 +85,21 @@ export function useCheckIns(eventId: string, initial: CheckInListView): CheckInS
     [key],
   )
 
-  /** Shows a check-in that the server has saved. A walk-in guest has the server's id from now on. */
-  const showSaved = useCallback((checkIn: PendingCheckIn, personId: string | null) => {
-    if ('personId' in checkIn) {
+  /** Shows a check-in that the server has saved. Returns the id that a new walk-in guest has from now on. */
+  const showSaved = useCallback((checkIn: PendingCheckIn, { personId, addressOwner }: SavedCheckIn): string | null => {
+    if ('personId' in checkIn || !personId) {
       setGuests((all) => withPendingCheckIns(all, [checkIn]))
-    } else if (personId) {
-      serverIds.current.set(checkIn.id, personId)
-      setGuests((all) => withPendingCheckIns(all, [{ ...checkIn, id: personId }]))
+      return null
     }
+
+    const wasHere = savedRows.current.some((row) => row.personId === personId && row.checkedIn)
+    if (wasHere || addressOwner !== undefined) setRemarks((all) => [...all, { ...checkIn, wasHere, addressOwner }])
+    // Their Undo must not take back the earlier check-in.
+    if (wasHere) return null
+
+    serverIds.current.set(checkIn.id, personId)
+    setGuests((all) => withPendingCheckIns(all, [{ ...checkIn, id: personId }]))
+    return personId
   }, [])
 
   /** Sends a check-in, and takes it out of the queue. Returns false if it has to stay there for a later try. */
@@ -100,8 +118,7 @@ export function useCheckIns(eventId: string, initial: CheckInListView): CheckInS
         if (code === 'organizers-only') return false
       }
 
-      const personId = outcome.kind === 'saved' ? outcome.personId : null
-      if (outcome.kind === 'saved') showSaved(checkIn, personId)
+      const personId = outcome.kind === 'saved' ? showSaved(checkIn, outcome) : null
       updateQueue(removeSavedCheckIn(pending.current, checkIn, personId))
       return true
     },
@@ -164,9 +181,11 @@ export function useCheckIns(eventId: string, initial: CheckInListView): CheckInS
     unsaved: hasFailed ? checkIns.length : 0,
     signedOut,
     refused,
-    setCheckedIn: ({ personId, came }) => queue({ personId: serverIds.current.get(personId) ?? personId, came }),
+    remarks,
+    setCheckedIn: ({ personId, ...rest }) => queue({ personId: serverIds.current.get(personId) ?? personId, ...rest }),
     add: (who) => {
       const id = newId()
+      setRemarks([])
       queue({ id, ...who })
       return id
     },

@@ -6,7 +6,9 @@ import { Notice } from '#components/ui/notice.tsx'
 import { useIsMembersOnly } from '#components/ui/site-access.tsx'
 import { maxWalkInNameLength, type WalkInInput } from '#domains/events/check-in/view'
 import { tooLongMessage } from '#lib/text/text-length'
+import { isolateBidi } from '#lib/text/unicode'
 import { t, tIn } from '#lib/translation/t'
+import type { WalkInRemark } from './use-check-ins.ts'
 
 /**
  * `at` is when hosts can start adding walk-in guests. `now` is true if the server rendered after that time. The first
@@ -18,13 +20,14 @@ type Props = {
   opens: WalkInStart
   /** The name that the host searched for without a match. It prefills the form. */
   missing: string
+  remarks: readonly WalkInRemark[]
   /** Adds the guest, and returns the id to pass to `undo`. */
   add: (who: Omit<WalkInInput, 'id'>) => string
   undo: (id: string) => void
 }
 
 /** Adds someone who came without an RSVP. */
-export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
+export function WalkInForm({ opens, missing, remarks, add, undo }: Props): ReactNode {
   const isOpen = useCanAddWalkIns(opens)
   const membersOnly = useIsMembersOnly()
   const [typed, setTyped] = useState<string | null>(null)
@@ -91,7 +94,7 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
           </div>
         </form>
       </details>
-      {last ? (
+      {last && !remarks.some(({ id, wasHere }) => id === last.id && wasHere) ? (
         <Notice tone="success" title={<bdi>{last.name}</bdi>}>
           <span className="flex flex-wrap items-center gap-3">
             {t('Added and checked in.')}
@@ -109,8 +112,21 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
           </span>
         </Notice>
       ) : null}
+      {remarks.map((remark) => (
+        <Notice key={remark.id} tone="warning" title={<bdi>{remark.name}</bdi>}>
+          {remarkText(remark)}
+        </Notice>
+      ))}
     </div>
   )
+}
+
+function remarkText({ wasHere, addressOwner }: WalkInRemark): string {
+  if (wasHere) return t('Already checked in.')
+
+  return addressOwner
+    ? t('We left out the email address, which belongs to {name}.', { name: isolateBidi(addressOwner) })
+    : t('We left out the email address, which belongs to someone with no name yet.')
 }
 
 /** Whether hosts can add walk-in guests yet. Turns true without a reload when the time comes. */

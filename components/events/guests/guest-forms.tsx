@@ -18,10 +18,11 @@ type AddGuestFormProps = {
   eventId: string
   /** Whether the event has separate seats in person and online. */
   separate: boolean
+  maxPlusOnes: number
   panel: PanelState
 }
 
-export function AddGuestForm({ action, eventId, separate, panel }: AddGuestFormProps): ReactNode {
+export function AddGuestForm({ action, eventId, separate, maxPlusOnes, panel }: AddGuestFormProps): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'guest' })
   return (
     <ToolbarPanel {...panel} title={t('Add a guest')} isOpen={panel.isOpen || failure !== null}>
@@ -38,6 +39,9 @@ export function AddGuestForm({ action, eventId, separate, panel }: AddGuestFormP
           required
         />
         <NewMemberHint />
+        {maxPlusOnes > 0 ? (
+          <TextInput {...field('plusOnes')} type="number" min={0} max={maxPlusOnes} label={t('Plus-ones')} optional />
+        ) : null}
         {separate ? (
           <Select key={typed.mode} scope="guest" name="mode" label={t('Joins')} defaultValue={typed.mode}>
             <option value="in-person">{t('In person')}</option>

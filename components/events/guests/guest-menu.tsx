@@ -12,7 +12,6 @@ import {
 } from '#domains/events/guests/view'
 import { type GuestsPanel, paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { filteredRsvpsText } from './guest-table.tsx'
 
 /** Up to this many guests' email addresses can be copied from the page. Longer lists must be downloaded. */
 const maxCopiedAddresses = 500
@@ -25,6 +24,7 @@ type Props = {
   eventId: string
   listQuery: GuestListOptions
   counts: GuestsPage['counts']
+  people: GuestsPage['people']
   /** Whether the viewer sees email addresses. */
   addresses: boolean
   mayImport: boolean
@@ -33,11 +33,20 @@ type Props = {
 }
 
 /** The rare actions on a guest list: download, copy, import and sort. */
-export function GuestMenu({ eventId, listQuery, counts, addresses, mayImport, listsInvitees }: Props): ReactNode {
+export function GuestMenu({
+  eventId,
+  listQuery,
+  counts,
+  people,
+  addresses,
+  mayImport,
+  listsInvitees,
+}: Props): ReactNode {
   const hasRsvps = counts.all > 0 && !listsInvitees
-  if (!hasRsvps && !mayImport) return null
-
   const { search: q, show, sort } = listQuery
+  const hasDownloads = addresses && people[show] > 0 && !listsInvitees
+  if (!hasRsvps && !hasDownloads && !mayImport) return null
+
   const href = (change: { sort?: string; open?: GuestsPanel }) =>
     paths.organizeGuests(eventId, { q, show: show === 'all' ? '' : show, sort, ...change })
   const labels: Record<GuestSort, string> = { order: t('By status'), name: t('By name'), latest: t('Newest first') }
@@ -49,7 +58,7 @@ export function GuestMenu({ eventId, listQuery, counts, addresses, mayImport, li
 
   return (
     <MoreMenu id={toolbarIds.menu} subject={t('Guests')}>
-      {hasRsvps && addresses ? <Downloads eventId={eventId} show={show} count={counts[show]} /> : null}
+      {hasDownloads ? <Downloads eventId={eventId} show={show} count={people[show]} /> : null}
       {hasRsvps && addresses && canCopyAddresses(counts) ? (
         <MoreMenuLink href={href({ open: 'addresses' })} icon={Copy}>
           {t('Copy email addresses')}
@@ -76,7 +85,7 @@ function Downloads({ eventId, show, count }: { eventId: string; show: GuestListF
       <MoreMenuLink href={paths.api.guestsFile(eventId, undefined, filter)} icon={Download} plain>
         {t('Download CSV')}
       </MoreMenuLink>
-      {filter ? <p>{t('In the download: {rsvps}.', { rsvps: filteredRsvpsText(filter, count) })}</p> : null}
+      {filter ? <p>{t('In the download: {count, plural, one {# person} other {# people}}.', { count })}</p> : null}
     </>
   )
 }

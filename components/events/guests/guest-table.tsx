@@ -11,12 +11,12 @@ import { tRich } from '#components/ui/t-rich.ts'
 import { CellNote, OnPhone, Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import {
-  type GuestListFilter,
   type GuestListOptions,
   type GuestsPage,
   guestDisplayName,
   guestStateLabels,
   type ManagedGuest,
+  stayedHomeText,
 } from '#domains/events/guests/view'
 import { isActiveRsvp, isEndedByOrganizer, isOnWaitlist } from '#domains/events/rules-guest-state'
 import { hasRoomFor, type SeatPlan } from '#domains/events/seats-and-waitlist/rules'
@@ -105,7 +105,7 @@ export function GuestTable({
                 </span>,
               ]
             : []),
-          ...(hasPlusOnes ? [<PlusOnes key="brings" count={guest.plusOnes} />] : []),
+          ...(hasPlusOnes ? [<PlusOnes key="brings" guest={guest} />] : []),
           <OnPhone key="asked" words={null}>
             <span className="fact whitespace-nowrap text-muted">{formatShortMonthAndDay(guest.askedAt, zone)}</span>
           </OnPhone>,
@@ -203,10 +203,11 @@ function GiveSeatForm({ action, eventId, guest, pools }: GiveSeatProps): ReactNo
   )
 }
 
-function PlusOnes({ count }: { count: number }): ReactNode {
+function PlusOnes({ guest: { plusOnes: count, plusOnesAtHome } }: { guest: ManagedGuest }): ReactNode {
   if (count === 0) return null
 
-  return t('brings {count, plural, one {# person} other {# people}}', { count })
+  const brings = t('brings {count, plural, one {# person} other {# people}}', { count })
+  return plusOnesAtHome === 0 ? brings : `${brings} · ${stayedHomeText(plusOnesAtHome)}`
 }
 
 type GuestStatusProps = {
@@ -232,11 +233,7 @@ function guestTableCaption({ found: count, similar }: GuestsPage, { search, show
     return similar
       ? t('{count, plural, one {# RSVP} other {# RSVPs}} with a name like “{search}”', { count, search })
       : t('{count, plural, one {# RSVP} other {# RSVPs}} with “{search}”', { count, search })
-  return filteredRsvpsText(show, count)
-}
 
-/** Such as “12 RSVPs with a seat”. */
-export function filteredRsvpsText(show: GuestListFilter, count: number): string {
   const captions = {
     all: t('{count, plural, one {# RSVP} other {# RSVPs}}', { count }),
     going: t('{count, plural, one {# RSVP} other {# RSVPs}} with a seat', { count }),

@@ -56,16 +56,22 @@ export function MessageForm({
     scope,
     defaults: (result) => (result.values.id ? result.values : values),
   })
-  const [date, setDate] = useState(typed.date ?? '')
+  const [live, setLive] = useState(typed)
+  const date = live.date ?? ''
+  // `recipients` is the number for the saved audience.
+  const hasSavedAudience = [...audiences, 'tag', 'pool'].every((name) => (live[name] ?? '') === (values[name] ?? ''))
+  const sendLabel = hasSavedAudience
+    ? t('Send to {count, plural, one {# person} other {# people}} now', { count: recipients })
+    : t('Send now')
   // Not translated: a storage key.
   const draftName = isNew ? `new message ${values.eventId}` : `message ${values.id}`
-  const maySend = !isNew && (recipients > 0 || date !== '')
+  const maySend = !isNew && (recipients > 0 || date !== '' || !hasSavedAudience)
   const labelOf = (audience: Audience) => (audience === 'last' ? lastTimeLabel : audienceLabels()[audience].label)
   return (
     <form
       action={submit}
-      onInput={({ currentTarget }) => setDate(formValues(new FormData(currentTarget)).date ?? '')}
-      onReset={() => setDate(typed.date ?? '')}
+      onInput={({ currentTarget }) => setLive(formValues(new FormData(currentTarget)))}
+      onReset={() => setLive(typed)}
       className="grid max-w-[46rem] gap-6"
     >
       <UnsavedDraft who={who} name={draftName} answer={state} />
@@ -152,6 +158,7 @@ export function MessageForm({
       <SendingForecastNotice forecast={forecast} />
       <TestSentNotice state={state} />
       <input type="hidden" name="buttonDate" value={date} />
+      <input type="hidden" name="buttonHasCount" value={String(hasSavedAudience && !date)} />
       <div className="flex flex-wrap gap-3">
         <SubmitButton name="intent" value="save" variant={maySend ? 'secondary' : 'primary'}>
           {t('Save and preview')}
@@ -161,9 +168,7 @@ export function MessageForm({
         </SubmitButton>
         {maySend ? (
           <SubmitButton name="intent" value="send">
-            {date
-              ? scheduleLabel(date, today)
-              : t('Send to {count, plural, one {# person} other {# people}} now', { count: recipients })}
+            {date ? scheduleLabel(date, today) : sendLabel}
           </SubmitButton>
         ) : isNew ? null : (
           <p className="self-center text-muted">{t('No one would get it yet.')}</p>

@@ -19,7 +19,7 @@ export async function clearBoardAttendance(tx: Tx, boardId: Id): Promise<void> {
   await runCommandsOnLockedBoard(tx, boardId, [], (batch) => batch.system(command, commandHashOf(command), null))
 }
 
-/** Clears the attendance of a participant whose RSVP was canceled `at` a time before the start. Idempotent. */
+/** Clears the attendance of a participant whose RSVP was canceled `at` that time. Idempotent. */
 export async function clearParticipantAttendance(
   tx: Tx,
   { boardId, participantId, at }: { boardId: Id; participantId: Id; at: string },

@@ -1,8 +1,7 @@
 import type { Claim } from '#domains/board/context/guest-cookie'
 import { getBoard } from '#domains/board/queries'
-import { getWalkIns } from '#domains/events/check-in/queries'
-import { getAllGuests } from '#domains/events/guests/queries'
-import type { GuestListFilter } from '#domains/events/guests/view'
+import { getPeopleOfFilter } from '#domains/events/guests/queries'
+import type { GuestListFilter, PeopleOfFilter } from '#domains/events/guests/view'
 import { eventEditRefusal, maySeeEmailAddresses } from '#domains/events/policy'
 import { getAllSubscribers } from '#domains/people/subscriptions/queries'
 import type { Actor } from '#lib/auth/actor'
@@ -14,7 +13,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { boardToCsv, boardToMarkdown, exportedBoardOf } from './rules-board.ts'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
-import { type GuestColumns, type GuestList, guestListRowsAndColumns } from './rules-guests.ts'
+import { type GuestColumns, guestListRowsAndColumns } from './rules-guests.ts'
 import { subscribersCsv } from './rules-subscribers.ts'
 import type { ExportFormat } from './schema.ts'
 
@@ -50,7 +49,7 @@ export async function getGuestListCsv(
   columns: GuestColumns = 'all',
   show: GuestListFilter = 'all',
 ): Promise<Result<{ name: string; text: string }>> {
-  const list = await getGuestListWithWalkIns(actor, eventId, show)
+  const list = await getPeopleToDownload(actor, eventId, show)
   return list.ok
     ? ok({
         name: `guests-${list.value.slug}.csv`,
@@ -66,7 +65,7 @@ export async function getGuestsWorkbook(
   columns: GuestColumns,
   show: GuestListFilter = 'all',
 ): Promise<Result<{ name: string; bytes: Buffer }>> {
-  const list = await getGuestListWithWalkIns(actor, eventId, show)
+  const list = await getPeopleToDownload(actor, eventId, show)
   if (!list.ok) return list
   return ok({
     name: `guests-${list.value.slug}.xlsx`,
@@ -74,17 +73,14 @@ export async function getGuestsWorkbook(
   })
 }
 
-async function getGuestListWithWalkIns(
+async function getPeopleToDownload(
   actor: Actor,
   eventId: string,
   show: GuestListFilter,
-): Promise<Result<GuestList & { slug: string }>> {
+): Promise<Result<PeopleOfFilter & { slug: string }>> {
   if (actor.kind === 'member' && !maySeeEmailAddresses(actor)) return eventEditRefusal()
-  const all = await getAllGuests(actor, eventId, show)
-  if (!all.ok) return all
 
-  // The filters list RSVPs, and a walk-in has none.
-  return ok({ ...all.value, walkIns: show === 'all' ? await getWalkIns(actor, eventId) : [] })
+  return getPeopleOfFilter(actor, eventId, show)
 }
 
 /** All subscribers as a CSV file, for organizers. */

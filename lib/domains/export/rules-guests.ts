@@ -1,4 +1,4 @@
-import type { ManagedGuest } from '#domains/events/guests/view'
+import type { PeopleOfFilter } from '#domains/events/guests/view'
 import type { RsvpState } from '#domains/events/rules-guest-state'
 import { type Answer, answerTo, hasCurrentOrFormerText, type Question } from '#domains/events/rules-rsvp-questions'
 import { t } from '#lib/translation/t'
@@ -33,15 +33,8 @@ const shortColumns = ['name', 'email', 'state', 'joins', 'brings', 'RSVP’d at 
 
 const noRsvp = 'no RSVP'
 
-/** An event's guests, and those who came without an RSVP or email address. */
-export type GuestList = {
-  questions: readonly Question[]
-  guests: readonly ManagedGuest[]
-  walkIns: readonly { name: string; cameAt: Date }[]
-}
-
 /** One column for each current question of the event, then for each withdrawn one or earlier wording that has an answer. */
-function questionColumns({ questions, guests }: GuestList): Map<string, Question> {
+function questionColumns({ questions, guests }: PeopleOfFilter): Map<string, Question> {
   const read = [...new Set(guests.flatMap(({ answers }) => answers.map(({ question }) => question)))]
   const known = questions.filter((one) => !one.withdrawn || read.some((text) => hasCurrentOrFormerText(one, text)))
   // Rebuild missing questions from their answers: earlier releases kept a withdrawn question's answers, but not the
@@ -78,9 +71,9 @@ function answerCell(question: Question, answers: readonly Answer[], earlierAnswe
     : t('{answer} (asked as “{question}”)', { answer: given.answer, question: given.question })
 }
 
-/** The spreadsheet rows of a guest list: one per RSVP, then one per walk-in. */
-export function guestRows(list: GuestList): Record<string, unknown>[] {
-  const { guests, walkIns } = list
+/** The spreadsheet rows of a guest list: one per RSVP, per plus-one who isn't with their guest, and per walk-in. */
+export function guestRows(list: PeopleOfFilter): Record<string, unknown>[] {
+  const { guests, plusOnesOf, walkIns } = list
   const columns = [...questionColumns(list)]
   const cellsOf = (answers: readonly Answer[], earlierAnswers: readonly Answer[] = []) =>
     Object.fromEntries(columns.map(([name, question]) => [name, answerCell(question, answers, earlierAnswers)]))
@@ -99,12 +92,13 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
       ...cellsOf(answers, earlierAnswers),
     }),
   )
-  const others = walkIns.map(({ name, cameAt }) => ({
+  const apart = plusOnesOf.map((name) => ({ name: t('Plus-one of {name}', { name }), cameAt: null }))
+  const others = [...apart, ...walkIns].map(({ name, cameAt }) => ({
     name,
     status: noRsvp,
     state: rsvpStateLabels.going,
     ...cellsOf([]),
-    'checked in at (UTC)': spreadsheetTime(cameAt),
+    'checked in at (UTC)': cameAt && spreadsheetTime(cameAt),
   }))
   return [...listed, ...others]
 }
@@ -112,7 +106,10 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
 /** Which columns to export. `short` omits redundant ones, for human readers; other programs rely on `all`. */
 export type GuestColumns = 'all' | 'short'
 
-export function guestListRowsAndColumns(list: GuestList, which: GuestColumns): [Record<string, unknown>[], string[]] {
+export function guestListRowsAndColumns(
+  list: PeopleOfFilter,
+  which: GuestColumns,
+): [Record<string, unknown>[], string[]] {
   const rows = guestRows(list)
   const questions = [...questionColumns(list).keys()]
   if (which === 'all') return [rows, [...fixedColumns, ...questions]]

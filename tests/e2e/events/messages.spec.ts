@@ -19,27 +19,36 @@ async function aMessage(organizer: APIRequestContext, action: 'save' | 'send') {
   return { event, id, guest }
 }
 
-test('a change after the preview is saved instead of sent, and a typed time stays for the schedule', async ({
-  page,
-}) => {
+test('Schedule schedules an edited message, and Back shows no earlier state of it', async ({ page }) => {
   const { event, id } = await aMessage(page.request, 'save')
   const preview = page.frameLocator('iframe[title="Preview of the email"]')
-  await page.goto(paths.organizeMessage(event.id, id))
+  const scheduled = page.getByText('This message is scheduled.')
+  await page.goto(paths.organizeMessages(event.id))
+  await page.locator(`a[href="${paths.organizeMessage(event.id, id)}"]`).click()
 
   await page.getByLabel('Message', { exact: true }).fill('There’s **no** dishwasher. Really.')
   await page.getByLabel(/^Time/).fill('08:15')
-  await page.getByRole('button', { name: 'Send to 1 person now' }).click()
-  await expect(page.getByText('Saved, but not sent yet.')).toBeVisible()
-  await expect(preview.getByText('Really.').last()).toBeVisible()
-  await expect(page.getByLabel(/^Time/)).toHaveValue('08:15')
-
   await page.getByLabel('Date').fill('2099-01-18')
   await page.getByRole('button', { name: 'Schedule for January 18, 2099' }).click()
-  await expect(page.getByText('This message is scheduled.')).toBeVisible()
+  await expect(scheduled).toBeVisible()
+  await expect(preview.getByText('Really.').last()).toBeVisible()
 
   await page.getByRole('button', { name: 'Change or stop it' }).click()
+  await expect(page.getByLabel(/^Time/)).toHaveValue('08:15')
+  await page.goBack()
+  await expect(page.getByRole('listitem').filter({ hasText: 'Bring a mug' })).toContainText('Draft')
+  await page.goForward()
+  await expect(page.getByLabel(/^Time/)).toHaveValue('08:15')
+  await expect(scheduled).toBeHidden()
+
   await page.getByLabel('Date').clear()
+  await page.getByLabel(/^Time/).clear()
   await expect(page.getByRole('button', { name: 'Send to 1 person now' })).toBeVisible()
+  await page.getByRole('checkbox', { name: /waitlist/ }).check()
+  await page.getByRole('button', { name: 'Send now' }).click()
+  await expect(page.getByText('Your message is on its way.')).toBeVisible()
+  await page.goBack()
+  await expect(page.getByRole('listitem').filter({ hasText: 'Bring a mug' })).not.toContainText('Draft')
 })
 
 test('a later guest’s email leads straight to the messages on their RSVP page', async ({ page, request }) => {

@@ -170,3 +170,46 @@ test('a host adds someone who is here to a full event, without a connection, and
   }
   await expect.poll(here).toEqual(['Cy Walker'])
 })
+
+test('the door counts a couple with one address, and a guest whose plus-one stayed home', async ({ page }) => {
+  await signInAs(page, 'organizer')
+  const startsAt = new Date(Date.now() + 3_600_000)
+  const times = { startsAt, endsAt: new Date(+startsAt + 3_600_000) }
+  const { id } = await aMeeting(`Couple ${newId().slice(0, 6)}`, { ...times, plusOnes: 2 })
+  const email = freshAddress('fay')
+  const addWalkIn = async (name: string) => {
+    await page.getByLabel('Name', { exact: true }).fill(name)
+    await page.getByLabel('Email').fill(email)
+    await page.getByRole('button', { name: 'Add and check in' }).click()
+  }
+
+  await page.goto(`/organize/events/${id}/guests?open=add`)
+  await page.getByLabel('Name', { exact: true }).fill('Fay Müller')
+  await page.getByRole('group', { name: 'Add a guest' }).getByLabel('Email').fill(email)
+  await page.getByLabel('Plus-ones').fill('2')
+  await page.getByRole('button', { name: 'Add guest' }).click()
+  await expect(page.getByText('brings 2 people')).toBeVisible()
+
+  await page.goto(`/organize/events/${id}/door`)
+  const row = page.getByRole('listitem').filter({ hasText: 'Fay Müller' })
+  const place = await row.boundingBox()
+  await page.getByRole('button', { name: 'Check in Fay Müller' }).click()
+  await page.getByLabel('Plus-ones of Fay Müller').selectOption('1 plus-one stayed home')
+  await expect(page.getByText('2 of 3 here')).toBeVisible()
+  expect((await row.boundingBox())?.height).toBe(place?.height)
+
+  await page.getByText('Add someone who’s here').click()
+  await addWalkIn('Müller, Fay')
+  await expect(page.getByText('Already checked in.')).toBeVisible()
+  await expect(page.getByRole('button', { name: /Undo adding/ })).toBeHidden()
+
+  await addWalkIn('Karl Müller')
+  await expect(page.getByText(/left out the email address, which belongs to .?Fay Müller/)).toBeVisible()
+  await expect(page.getByText('3 of 4 here')).toBeVisible()
+  await page.getByRole('button', { name: 'Undo adding Karl Müller' }).click()
+  await expect(page.getByText('2 in all')).toBeVisible()
+
+  await page.goto(`/organize/events/${id}/guests`)
+  await expect(page.getByText('brings 2 people · 1 plus-one stayed home')).toBeVisible()
+  await postponeMeeting(id)
+})

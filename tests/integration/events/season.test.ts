@@ -4,6 +4,7 @@ import { openSeasonDatabase } from '#tests/season/open-database'
 import { blocksPlans } from '#tests/season/plan-blocks'
 import { changedMindsPlans } from '#tests/season/plan-changed-minds'
 import { correctionPlans } from '#tests/season/plan-corrections'
+import { doorPlans } from '#tests/season/plan-door'
 import { emptySeatPlans } from '#tests/season/plan-empty-seat'
 import { fewerEmailsPlans } from '#tests/season/plan-fewer-emails'
 import { invitationTopicPlans } from '#tests/season/plan-invitation-topic'
@@ -52,6 +53,15 @@ it('emails a regular who has left, and a subscriber who waited in vain, in a fix
     )
   expect(readersOf('regular-ended', 'Save me a seat every time')).toEqual(['Anaquill'])
   expect(readersOf('event-thanks', 'You were on the waitlist')).toEqual(['Cleoquill'])
+}, 300_000)
+
+it('counts who came through the door, and thanks no removed guest, in a fixed season', async () => {
+  await openSeasonDatabase()
+  const { world, error } = await playFixedSeason(doorPlans)
+  expect(error, `${world.history.join('\n')}\n`).toBeNull()
+
+  const thanked = await db().rsvp.findMany({ where: { thankedAt: { not: null } } })
+  expect(thanked).toMatchObject([{ status: 'going', plusOnes: 1, plusOnesCame: 0 }])
 }, 300_000)
 
 it('seats one guest and waitlists another by their codes, in a fixed season', async () => {

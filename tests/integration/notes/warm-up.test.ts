@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { getTopicsAndGuests } from '#domains/board/queries-topics-and-guests'
 import { announceEvent } from '#domains/events/invitations/commands'
 import { getAnnouncement } from '#domains/events/invitations/queries'
+import { findPreviousEvent } from '#domains/events/messages/store'
 import { createSeries } from '#domains/events/series/commands'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#domains/notes/editing/commands'
 import { getCarryOversAndLastHighlights } from '#domains/notes/highlights/queries-from-earlier-events'
@@ -99,7 +100,9 @@ it('takes as last time the latest event that was held, and prefers the same seri
   const lastTime = async () => (await getCarryOversAndLastHighlights(later.id)).lastTime?.slug
   expect(await lastTime()).toBe(february.slug)
   await held('2024-04-01')
-  expect(await lastTime(), 'it has no notes').toBeUndefined()
+  expect(await lastTime(), 'a social is skipped').toBe(february.slug)
+  await aClosedMeeting()
+  expect(await lastTime(), 'the last discussion has no notes').toBeUndefined()
   const { id: seriesId } = valued(await createSeries(olga, seriesInput({ from: '2099-06-01' })))
   await db().event.updateMany({ where: { id: { in: [january.id, later.id] } }, data: { seriesId } })
   expect(await lastTime()).toBe(january.slug)
@@ -122,6 +125,23 @@ it('puts topics that were left over, and a published takeaway, in the invitation
   await deliver()
   const [mail] = await mailbox(olive.email)
   expect(mail?.text).toContain('- Left over\n\nFrom last time, on “Clocks”: “Add jitter.” Read the notes:')
+})
+
+it('keeps left-over topics and the notes in the invitation after a social, whose guests still came last time', async () => {
+  const ago = (days: number) => ({ startsAt: fromNow(-days * day), endsAt: fromNow(-days * day + hour) })
+  const last = await db().event.update({ where: { id: (await aClosedMeeting()).eventId }, data: ago(7) })
+  const olive = await aMember('Olive', 'organizer')
+  await write(olive, last.id, ['Add jitter.'])
+  await publish(olive, last.id)
+  const next = await anEvent()
+  const before = await readTopicTeaser(next)
+
+  await anEvent({ ...ago(2), title: 'Picnic' })
+
+  expect(before).toMatchObject({ topics: [{ title: 'Left over' }], lastTime: [{}] })
+  expect(await readTopicTeaser(next)).toEqual(before)
+  expect((await getCarryOversAndLastHighlights(next.id)).waiting).toMatchObject([{ title: 'Left over' }])
+  expect(await findPreviousEvent(next.id)).toMatchObject({ title: 'Picnic' })
 })
 
 it('names only guests who agreed, gives topics no author, and shows no avatars under the Chatham House Rule', async () => {

@@ -100,7 +100,7 @@ const routes: Record<string, (email: string) => Promise<Result<unknown>>> = {
   },
   async 'a walk-in'(email) {
     const { id } = await anEvent({ startsAt: fromNow(-hour), endsAt: fromNow(hour) })
-    return addWalkIn(olga, id, { id: newId(), name: 'Sam', email })
+    return addWalkIn(olga, id, { id: newId(), name: 'Kim', email })
   },
   'a sign-in': (email) => signIn(email),
   'a sign-in with a name': (email) => signIn(email, 'Sam'),

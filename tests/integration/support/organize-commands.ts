@@ -17,7 +17,7 @@ import {
   cancelScheduledMessage,
   deleteMessageDraft,
   saveOrSendMessage,
-  saveOrSendPreviewedMessage,
+  saveOrSendMessageByButton,
   stopWaitingMessage,
   takeMessageOffRsvpPage,
 } from '#domains/events/messages/commands'
@@ -193,13 +193,13 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const message = messageBody.parse({ ...same, id: newId(), intent: 'send' })
     return { run: (actor) => saveOrSendMessage(actor, message), act: 'message-sent', subjectId: eventId, again: 'ok' }
   },
-  saveOrSendPreviewedMessage: async () => {
+  saveOrSendMessageByButton: async () => {
     await aSubscriber()
     const [{ id: eventId }, id] = [await anEvent(), newId()]
     const message = messageBody.parse({ id, eventId, subject: 'Hello', markdown: 'See you.', subscribers: true })
     valued(await saveOrSendMessage(await aMember('Omar', 'organizer'), message))
     const { revision } = await db().guestMessage.findUniqueOrThrow({ where: { id } })
-    const run = (actor: Actor) => saveOrSendPreviewedMessage(actor, { ...message, revision, intent: 'send' })
+    const run = (actor: Actor) => saveOrSendMessageByButton(actor, { ...message, revision, intent: 'send' })
     return { run, act: 'message-sent', subjectId: eventId, again: 'ok' }
   },
   cancelScheduledMessage: async () => {

@@ -20,6 +20,7 @@ const guest = (name: string, change: Partial<CheckInGuest> = {}): CheckInGuest =
     status: 'going',
     state: 'going',
     plusOnes: 0,
+    plusOnesHere: (change.checkedIn ?? change.came) ? (change.plusOnes ?? 0) : 0,
     came: false,
     checkedIn: change.came ?? false,
     online: false,
@@ -145,4 +146,14 @@ it.each([
 ] as const)('labels a guest who is %s, with a button for those who may use it', (state, ...shown) => {
   const one = guest('Ana', { state })
   expect([checkInStatusText(one), checkInButtonLabel(one, false), checkInButtonLabel(one, true)]).toEqual(shown)
+})
+
+it('shows at once that a plus-one stayed home, and counts them again with the next check-in', () => {
+  const party = [guest('Ana', { plusOnes: 2 })]
+  const fewer = { personId: 'Ana', came: true, plusOnesHere: 1 }
+  const shown = withPendingCheckIns(withPendingCheckIns(party, [fewer]), [fewer])
+  expect([checkInSummary(shown), ...shown.map(checkInStatusText)]).toEqual(['2 of 3 here', 'Here · +1'])
+
+  const undone = withPendingCheckIns(shown, [{ personId: 'Ana', came: false }])
+  expect(checkInSummary(withPendingCheckIns(undone, [{ personId: 'Ana', came: true }]))).toBe('3 of 3 here')
 })

@@ -77,7 +77,10 @@ export async function readTopicsToCarryOver(
   boardId: Id,
   { authorId, only, from = 'all' }: { authorId?: Id; only?: TopicRef; from?: 'all' | 'last' } = {},
 ): Promise<WaitingRow[]> {
-  const where = from === 'last' ? Prisma.sql`AND e."id" = (SELECT previous_event_id(${boardId}::uuid))` : Prisma.empty
+  const where =
+    from === 'last'
+      ? Prisma.sql`AND e."id" = (SELECT previous_event_id(${boardId}::uuid, with_content => true))`
+      : Prisma.empty
   const whose = authorId === undefined ? Prisma.empty : Prisma.sql`AND p."personId" = ${authorId}::uuid`
   const which = only ? Prisma.sql`AND b."id" = ${only.boardId}::uuid AND t."id" = ${only.topicId}::uuid` : Prisma.empty
   const latest = await tx.$queryRaw<WaitingRow[]>`

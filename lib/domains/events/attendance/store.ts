@@ -14,13 +14,16 @@ const attendedOnBoard = Prisma.sql`a."attended" AND (a."removedAt" IS NULL OR a.
 /**
  * SQL: rows of `eventId` and `personId` for people with an account who are known to have attended.
  * Under the Chatham House Rule, participants who never opened the board are left out: they joined it only by writing a
- * topic, so listing them would reveal them as authors.
+ * topic, so listing them would reveal them as authors. So are guests whom an organizer removed or declined, even if they go
+ * on using the board.
  */
 export const knownVisits: Prisma.Sql = Prisma.sql`(
   SELECT c."eventId", c."personId" FROM "Rsvp" c WHERE c."cameAt" IS NOT NULL
   UNION ALL
   SELECT a."boardId", a."personId" FROM "Participant" a JOIN "Event" held ON held."id" = a."boardId"
-   WHERE ${attendedOnBoard} AND a."personId" IS NOT NULL AND (a."listed" OR NOT held."chathamHouse"))`
+   WHERE ${attendedOnBoard} AND a."personId" IS NOT NULL AND (a."listed" OR NOT held."chathamHouse")
+     AND NOT EXISTS (SELECT FROM "Rsvp" ended WHERE ended."eventId" = a."boardId" AND ended."personId" = a."personId"
+       AND ended."status" = 'cancelled' AND ended."cancelledFrom" IS NULL))`
 
 /** SQL: whether the guest with RSVP `r` is known to have attended. */
 export const guestAttended: Prisma.Sql = Prisma.sql`EXISTS (SELECT FROM ${knownVisits} v
@@ -43,8 +46,15 @@ const boardAttendance = Prisma.sql`(SELECT
     CASE WHEN count(*) = 0 THEN 0 ELSE count(*) + (SELECT b."paperVoters" FROM "Board" b WHERE b."id" = e."id") END
   FROM "Participant" a WHERE a."boardId" = e."id" AND ${attendedOnBoard})`
 
-/** SQL: how many came to event `e` without an account. Plus-ones count once their guest is checked in. */
-const walkInsAndPlusOnes = Prisma.sql`(${walkIns} + (SELECT coalesce(sum(c."plusOnes"), 0) FROM "Rsvp" c
+/** SQL: how many plus-ones of the RSVP with this alias came. The board says nothing about them, so it takes a check-in. */
+export function plusOnesHereSql(alias: 'r' | 'c'): Prisma.Sql {
+  return Prisma.raw(
+    `CASE WHEN ${alias}."cameAt" IS NULL THEN 0 ELSE least(${alias}."plusOnesCame", ${alias}."plusOnes") END`,
+  )
+}
+
+/** SQL: how many came to event `e` without an account. */
+const walkInsAndPlusOnes = Prisma.sql`(${walkIns} + (SELECT coalesce(sum(${plusOnesHereSql('c')}), 0) FROM "Rsvp" c
   WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL))`
 
 const attendanceByCheckInOrLink = Prisma.sql`(${walkInsAndPlusOnes}
@@ -174,9 +184,17 @@ export async function setCheckIn(
   const other = cameAt ? null : { not: null }
   const { count } = await tx.rsvp.updateMany({
     where: { ...where, cameAt: other },
-    data: { cameAt, cameOnline: online },
+    data: { cameAt, cameOnline: online, plusOnesCame: null },
   })
   return count > 0 ? 'changed' : 'same'
+}
+
+/** Saves how many plus-ones came with a guest who is checked in. Returns false if that is their number already. */
+export async function setPlusOnesHere(tx: Tx, rsvpId: string, count: number): Promise<boolean> {
+  const changed = await tx.$executeRaw`
+    UPDATE "Rsvp" r SET "plusOnesCame" = nullif(${count}::int, r."plusOnes")
+     WHERE r."id" = ${rsvpId}::uuid AND ${plusOnesHereSql('r')} <> ${count}::int`
+  return changed > 0
 }
 
 /** Removes all check-ins of an event, including walk-ins and those made by a personal link to the call. */

@@ -4,15 +4,16 @@ import { enqueueJob } from '#lib/jobs/queue'
 import { setCheckIn } from './store.ts'
 
 /**
- * Takes back that a guest took part, if they cancel before the start. Their check-in and their use of the board count
- * from the time that Join opens, when they may still be at home. Undoing the cancellation returns only the seat.
+ * Takes back that a guest took part, if an organizer removes them, or they cancel before the start. Their check-in and their
+ * use of the board count from the time that Join opens, when they may still be at home. Coming back returns only the seat.
  */
 export async function takeBackAttendance(
   tx: Tx,
   { eventId: boardId, personId, participantId, cameAt }: Rsvp,
   { event, now }: { event: { startsAt: Date }; now: Date },
+  { byDesk }: { byDesk?: true },
 ): Promise<void> {
-  if (now >= event.startsAt) return
+  if (now >= event.startsAt && !byDesk) return
 
   if (cameAt) await setCheckIn(tx, boardId, personId, null)
 

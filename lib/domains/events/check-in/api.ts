@@ -24,6 +24,7 @@ export const readDoor = operation({
           status: z.enum(['going', 'waitlisted', 'cancelled']),
           state: z.enum(rsvpStates),
           plusOnes: z.int().min(0),
+          plusOnesHere: z.int().min(0).describe('How many of the plus-ones are checked in with the guest.'),
           came: z.boolean().describe('Whether the guest is here: they are checked in, or took part on the board.'),
           checkedIn: z
             .boolean()
@@ -66,12 +67,20 @@ export const addWalkIn = operation({
   tag: 'organizing',
   access: 'moderators-and-hosts',
   summary:
-    'Adds someone who came without an RSVP and marks them as here, from 2 hours before the start. They get a seat, even if the event is full. With an email address, they get the notes. Sending it again changes nothing.',
+    'Adds someone who came without an RSVP and marks them as here, from 2 hours before the start. They get a seat, even if the event is full. With an email address, they get the notes. An address that the site knows under another name is left out. Sending it again changes nothing.',
   byToken: true,
   params: eventParams,
   body: walkInBody,
   examples: [{ id: '0b0f2f5e-6d6e-4b0e-8a55-0c8f2a7f4d10', name: 'Ana', email: 'a-guest-by-api@example.org' }],
-  answers: { 200: z.strictObject({ personId: z.uuid() }) },
+  answers: {
+    200: z.strictObject({
+      personId: z.uuid(),
+      addressOwner: z
+        .string()
+        .optional()
+        .describe('Only for organizers: whose address was left out. Blank if that person has no name.'),
+    }),
+  },
   refusals: {
     ...hostRefusals,
     403: ['organizers-only', 'removed'],

@@ -1,5 +1,7 @@
-import { setCheckIn } from '#domains/events/attendance/store'
+import { setCheckIn, setPlusOnesHere } from '#domains/events/attendance/store'
 import * as walkIns from '#domains/events/attendance/store-walk-ins'
+import { isSameName, nameKeyOf } from '#domains/events/guests/rules-same-name'
+import { readNameOfAddress } from '#domains/events/guests/store'
 import { requestNotesAfterNo } from '#domains/events/invitations/store-cant-make-it'
 import { noSuchEvent } from '#domains/events/rules'
 import { guestState } from '#domains/events/rules-guest-state'
@@ -11,12 +13,15 @@ import { mayJoin } from '#domains/people/person/membership'
 import { lockOrCreatePersonByEmail, lockPerson, savePersonNameAndTimeZone } from '#domains/people/person/store'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
+import { signWithSiteKey } from '#lib/auth/site-key'
 import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
-import { fail, ok, type Result } from '#lib/result'
+import { idFromBytes } from '#lib/ids'
+import { fail, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { checkMayCheckIn } from './queries.ts'
-import { checkInRefusedError, checkWalkInsOpen, haveCommonNamePart, mayCheckIn } from './rules.ts'
+import { checkInRefusedError, checkWalkInsOpen, mayCheckIn } from './rules.ts'
+import type { CheckInInput } from './view.ts'
 
 /**
  * Checks a guest in, or undoes that. For organizers, and the event's moderators and hosts. Idempotent, so two hosts can
@@ -26,7 +31,7 @@ import { checkInRefusedError, checkWalkInsOpen, haveCommonNamePart, mayCheckIn }
 export async function checkIn(
   actor: Actor,
   eventId: string,
-  { personId, came }: { personId: string; came: boolean },
+  { personId, came, plusOnesHere }: CheckInInput,
 ): Promise<Result<null>> {
   const event = await checkMayCheckIn(actor, eventId)
   if (!event.ok) return event
@@ -34,7 +39,9 @@ export async function checkIn(
     const person = await lockPerson(tx, personId)
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
-    const changed = came ? await markCheckedIn(tx, actor, seats, person) : ok(await undoCheckIn(tx, eventId, personId))
+    const changed = came
+      ? await markCheckedIn(tx, actor, seats, person, plusOnesHere)
+      : ok(await undoCheckIn(tx, eventId, personId))
     if (!changed.ok) return changed
 
     // Undoing a check-in brings back the no of a guest who had said so.
@@ -47,12 +54,13 @@ export async function checkIn(
   })
 }
 
-/** Checks a guest in, and seats them if needed. Returns false if they were already checked in. */
+/** Checks a guest in, and seats them if needed. Returns false if that changed nothing. */
 async function markCheckedIn(
   tx: Tx,
   actor: Actor,
   { event, now }: LockedSeats,
   person: Person | null,
+  plusOnesHere?: number,
 ): Promise<Result<boolean>> {
   const rsvp = person && (await findRsvp(tx, event.id, person.id))
   if (!rsvp) return fail('not-found', 'no-such-guest', t('That person has no RSVP for this event.'))
@@ -60,13 +68,19 @@ async function markCheckedIn(
   // A guest who canceled before being approved still needs approval, or canceling would be a way around it.
   const effectiveState = state === 'cancelled' && rsvp.awaitsApproval ? 'to-approve' : state
   if (!mayCheckIn(effectiveState, isOrganizer(actor))) return checkInRefusedError(isOrganizer(actor))
+  if ((plusOnesHere ?? 0) > rsvp.plusOnes)
+    return wrongField('plusOnesHere', t('This guest has fewer plus-ones. Add the others as walk-ins.'))
+
   if (checkWalkInsOpen(event, now).ok) {
     await walkIns.seatAtCheckIn(tx, rsvp)
     await enqueuePendingRsvpTopics(tx, [rsvp])
     // They joined online while waiting for the room, and came after all.
     if (rsvp.wantedMode === 'in-person' && !rsvp.cameAt) await fillFreeSeatsFromWaitlist(tx, event.id, [rsvp.id])
   }
-  return ok((await setCheckIn(tx, event.id, person.id, now)) === 'changed')
+
+  const hasArrived = (await setCheckIn(tx, event.id, person.id, now)) === 'changed'
+  const isRecounted = plusOnesHere !== undefined && (await setPlusOnesHere(tx, rsvp.id, plusOnesHere))
+  return ok(hasArrived || isRecounted)
 }
 
 /** Undoes a check-in, and frees the seat if the check-in granted it. Returns false if the guest wasn't checked in. */
@@ -77,49 +91,82 @@ async function undoCheckIn(tx: Tx, eventId: string, personId: string): Promise<b
   return done === 'changed'
 }
 
+type WalkIn = { id: string; name: string; email?: string | undefined }
+
 /**
  * Adds and checks in someone who came without an RSVP. They get a seat even if the event is full. No email is sent now,
- * but with an address they get the notes later. Idempotent.
- * @returns the id needed to undo the check-in
+ * but with an address of their own they get the notes later. Idempotent.
+ * @returns the id needed to undo the check-in and, for organizers, who else the address belongs to
  */
 export async function addWalkIn(
   actor: Actor,
   eventId: string,
-  { id, name, email }: { id: string; name: string; email?: string | undefined },
-): Promise<Result<{ personId: string }>> {
+  walkIn: WalkIn,
+): Promise<Result<{ personId: string; addressOwner?: string }>> {
   const event = await checkMayCheckIn(actor, eventId)
   if (!event.ok) return event
+
   // Any failure rolls back the transaction, so that no newly created Person row remains.
   return runTransactionOrRollBack(async (tx) => {
-    const owner = email ? await lockOwnerOfAddress(tx, actor, email, name) : null
+    const { person, addressOwner } = await lockPersonOfWalkIn(tx, actor, walkIn)
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     const open = checkWalkInsOpen(seats.event, seats.now)
     if (!open.ok) return open
-    if (owner?.removedAt) return checkInRefusedError(isOrganizer(actor))
-    const rsvp = owner && (await findRsvp(tx, eventId, owner.id))
-    // Ignore an address that belongs to a guest with another name. Checking that guest in would tell the host who owns
-    // the address.
-    const listedAs = rsvp && (rsvp.doorName ?? owner.name)
-    const person = listedAs && !isOrganizer(actor) && !haveCommonNamePart(listedAs, name) ? null : owner
-    if (person && !person.name) await savePersonNameAndTimeZone(tx, person.id, { name })
-    const mode = seats.event.separateSeats ? 'in-person' : null
-    if (person && !rsvp)
-      await walkIns.createWalkInRsvp(tx, { eventId, personId: person.id, mode, doorName: name, now: seats.now })
+
+    const { name } = walkIn
+    const personId = person?.id ?? idWithoutAddress(eventId, walkIn)
     const added = person
-      ? await markCheckedIn(tx, actor, seats, person)
-      : ok(await walkIns.createWalkIn(tx, { id, eventId, name, cameAt: seats.now }))
+      ? await checkInWithAddress(tx, actor, seats, person, name)
+      : ok(await walkIns.createWalkIn(tx, { id: personId, eventId, name, cameAt: seats.now }))
     if (!added.ok) return added
+
     const detail = { personId: person?.id ?? null }
     if (added.value)
       await recordAuditEntry(tx, actor, { act: 'walk-in-added', subject: 'event', subjectId: eventId, detail })
-    return ok({ personId: person?.id ?? id })
+    return ok(addressOwner !== undefined && isOrganizer(actor) ? { personId, addressOwner } : { personId })
   })
 }
 
-/** Only organizers add members. For others, an address that may not join is ignored: a refusal would tell who is one. */
-async function lockOwnerOfAddress(tx: Tx, actor: Actor, email: string, name: string): Promise<Person | null> {
-  if (!isOrganizer(actor) && !(await mayJoin(tx, email))) return null
+/**
+ * Locks or creates the person with the walk-in's address. If that may be someone else, returns only their name.
+ * Only organizers add members. For others, an address that may not join is ignored: a refusal would tell who is one.
+ */
+async function lockPersonOfWalkIn(
+  tx: Tx,
+  actor: Actor,
+  { name, email }: WalkIn,
+): Promise<{ person?: Person; addressOwner?: string }> {
+  if (!email || (!isOrganizer(actor) && !(await mayJoin(tx, email)))) return {}
 
-  return (await lockOrCreatePersonByEmail(tx, email, name)).person
+  const addressOwner = await readNameOfAddress(tx, email)
+  if (addressOwner !== null && !isSameName(addressOwner, name)) return { addressOwner }
+
+  // Another host may have just added someone with this address.
+  const { person } = await lockOrCreatePersonByEmail(tx, email, name)
+  return person.name && !isSameName(person.name, name) ? { addressOwner: person.name } : { person }
+}
+
+/** If an address was left out, the id acts as a person's would: a host can't predict it, and gets it again for a repeat. */
+function idWithoutAddress(eventId: string, { id, name, email }: WalkIn): string {
+  return email ? idFromBytes(signWithSiteKey('walk-in', eventId, email, nameKeyOf(name))) : id
+}
+
+/** Returns false if they were already checked in. */
+async function checkInWithAddress(
+  tx: Tx,
+  actor: Actor,
+  seats: LockedSeats,
+  person: Person,
+  name: string,
+): Promise<Result<boolean>> {
+  if (person.removedAt) return checkInRefusedError(isOrganizer(actor))
+  if (!person.name) await savePersonNameAndTimeZone(tx, person.id, { name })
+
+  const { event, now } = seats
+  const mode = event.separateSeats ? 'in-person' : null
+  if (!(await findRsvp(tx, event.id, person.id)))
+    await walkIns.createWalkInRsvp(tx, { eventId: event.id, personId: person.id, mode, doorName: name, now })
+
+  return markCheckedIn(tx, actor, seats, person)
 }

@@ -2,7 +2,7 @@ import { eventIsCanceled, noSuchEvent } from '#domains/events/rules'
 import { isEndedByOrganizer, type RsvpState } from '#domains/events/rules-guest-state'
 import { type EventStatus, isPublicEvent } from '#domains/events/rules-status'
 import { offersEndMs } from '#domains/events/seats-and-waitlist/rules'
-import { normalizeSearchText, wordsOf } from '#domains/search/rules-words'
+import { wordsOf } from '#domains/search/rules-words'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
@@ -43,11 +43,4 @@ export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fai
 export function containsAllSearchWords(text: string, typed: string): boolean {
   const letters = wordsOf(text).join('')
   return wordsOf(typed).every((word) => letters.includes(word))
-}
-
-export function haveCommonNamePart(one: string, other: string): boolean {
-  const words = normalizeSearchText(one).split(' ')
-  return normalizeSearchText(other)
-    .split(' ')
-    .some((word) => words.includes(word))
 }

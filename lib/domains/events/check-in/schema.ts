@@ -7,10 +7,17 @@ import { maxWalkInNameLength } from './view.ts'
 export const checkInBody = z.object({
   personId: id,
   came: z.union([z.boolean(), z.stringbool()], { error: tLater('Say whether the guest is here.') }),
+  plusOnesHere: z
+    .int()
+    .min(0)
+    .optional()
+    .describe(
+      'How many of the guest’s plus-ones came. Without it, a check-in counts all, and a repeat keeps the number.',
+    ),
 })
 
 /** The check-in form. `id` is the event's id. */
-export const checkInForm = checkInBody.extend({ id })
+export const checkInForm = checkInBody.omit({ plusOnesHere: true }).extend({ id })
 
 export const walkInBody = z.object({
   id: id.describe('An id made by the client, so that a retry adds no second guest.'),

@@ -11,6 +11,8 @@ export type CheckInGuest = {
   state: RsvpState
   status: RsvpStatus
   plusOnes: number
+  /** How many of them are checked in with the guest. */
+  plusOnesHere: number
   /** Whether they are here: checked in, or known from the board. */
   came: boolean
   /** Whether they were checked in, or used their personal link. Only this can be undone. */
@@ -31,8 +33,10 @@ export type CheckInRow = CheckInGuest & { gone?: true }
 
 export type WalkInInput = { id: string; name: string; email: string }
 
+export type CheckInInput = { personId: string; came: boolean; plusOnesHere?: number | undefined }
+
 /** A check-in, an undo or a walk-in that a host has entered and the server has not confirmed yet. */
-export type PendingCheckIn = { personId: string; came: boolean } | WalkInInput
+export type PendingCheckIn = CheckInInput | WalkInInput
 
 const isWalkIn = (checkIn: PendingCheckIn): checkIn is WalkInInput => !('personId' in checkIn)
 
@@ -43,17 +47,20 @@ export function withPendingCheckIns(rows: readonly CheckInRow[], pending: readon
     .filter(isWalkIn)
     .filter(({ id }) => !known.has(id))
     .map(({ id: personId, name }) => ({ ...newGuest, personId, name }))
-  const latest = new Map(pending.flatMap((checkIn) => (isWalkIn(checkIn) ? [] : [[checkIn.personId, checkIn.came]])))
+  const latest = new Map(pending.flatMap((checkIn) => (isWalkIn(checkIn) ? [] : [[checkIn.personId, checkIn]])))
 
-  return [...rows, ...arrived].map((row) => withCheckedIn(row, latest.get(row.personId) ?? row.checkedIn))
+  return [...rows, ...arrived].map((row) => withCheckIn(row, latest.get(row.personId)))
 }
 
 /** After an undo, only the server knows whether the guest is still here through the board. */
-function withCheckedIn(row: CheckInRow, checkedIn: boolean): CheckInRow {
-  if (checkedIn === row.checkedIn) return row
-  if (!checkedIn && row.walkIn) return asGone(row)
+function withCheckIn(row: CheckInRow, checkIn: CheckInInput | undefined): CheckInRow {
+  if (!checkIn) return row
 
-  return { ...row, checkedIn, came: checkedIn, online: false }
+  const { came, plusOnesHere } = checkIn
+  if (came === row.checkedIn) return { ...row, plusOnesHere: plusOnesHere ?? row.plusOnesHere }
+  if (!came && row.walkIn) return asGone(row)
+
+  return { ...row, checkedIn: came, came, online: false, plusOnesHere: came ? (plusOnesHere ?? row.plusOnes) : 0 }
 }
 
 const asGone = (row: CheckInRow): CheckInRow => ({ ...row, came: false, checkedIn: false, gone: true })
@@ -74,6 +81,7 @@ const newGuest = {
   state: 'going',
   status: 'going',
   plusOnes: 0,
+  plusOnesHere: 0,
   came: true,
   checkedIn: true,
   online: false,
@@ -97,9 +105,8 @@ export function removeSavedCheckIn(
   return left.map((one) => (!isWalkIn(one) && one.personId === saved.id ? { ...one, personId } : one))
 }
 
-/** The board says nothing about a guest's plus-ones, so they are here only with a check-in. */
 const countPeopleHere = (rows: readonly CheckInRow[]) =>
-  rows.filter(({ came }) => came).reduce((sum, { checkedIn, plusOnes }) => sum + 1 + (checkedIn ? plusOnes : 0), 0)
+  rows.filter(({ came }) => came).reduce((sum, { plusOnesHere }) => sum + 1 + plusOnesHere, 0)
 
 /** Whether the door needn't expect this guest. A check-in tells more than the kind of seat. */
 const isExpectedOnline = ({ checkedIn, online, seatOnline }: CheckInGuest): boolean => (checkedIn ? online : seatOnline)
@@ -142,9 +149,10 @@ export function checkInDetails(
 
 /** What a host needs to know about a guest at a glance: "Here · +1", "Joins online", "On the waitlist". */
 export function checkInStatusText(row: CheckInRow): string {
-  const { came, seatOnline, state, plusOnes, gone } = row
+  const { came, seatOnline, state, gone } = row
   if (gone) return guestStateLabels().removed
 
+  const plusOnes = row.checkedIn ? row.plusOnesHere : row.plusOnes
   const parts = [
     came ? hereText(row) : null,
     state === 'going' ? null : guestStateLabels()[state],

@@ -16,7 +16,7 @@ export async function getEditableEvent(actor: Actor, id: string): Promise<Result
 
 type ListedGuest = Omit<
   ManagedGuest,
-  'id' | 'askedAt' | 'came' | 'cameAt' | 'cameOnline' | 'stillComing' | 'heldTopics' | 'offeredUntil'
+  'id' | 'askedAt' | 'came' | 'cameAt' | 'cameOnline' | 'stillComing' | 'heldTopics' | 'offeredUntil' | 'plusOnesAtHome'
 > & {
   awaitsApproval: boolean
   personId: string
@@ -35,6 +35,7 @@ export async function getGuestList(actor: Actor, id: string): Promise<Result<{ g
         came: _came,
         cameAt: _cameAt,
         cameOnline: _online,
+        plusOnesAtHome: _atHome,
         stillComing: _stillComing,
         heldTopics: _topics,
         earlierAnswers: _earlier,

@@ -1,6 +1,6 @@
 import { eventEditRefusal, mayEditEvents } from '#domains/events/policy'
 import { cancelLockedRsvp } from '#domains/events/rsvp/commands'
-import { checkEventAcceptsRsvps, differsFromAccountName, noSuchEvent } from '#domains/events/rules'
+import { checkEventAcceptsRsvps, noSuchEvent } from '#domains/events/rules'
 import {
   guestState,
   isActiveRsvp,
@@ -23,6 +23,8 @@ import type { Person, Rsvp } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
+import { isSameName } from './rules-same-name.ts'
+import { readNameOfAddress } from './store.ts'
 
 export type ChangedGuest = { personId: string; status: RsvpStatus; state: RsvpState }
 
@@ -54,14 +56,26 @@ async function withLockedGuest(
   })
 }
 
-function refuseOtherName(known: { name: string }, { status }: ChangedGuest): Result<never> {
-  const name = isolateBidi(known.name)
-  return wrongField(
-    'email',
-    status === 'cancelled'
-      ? t('This email address belongs to {name}. Enter that name, or another address.', { name })
-      : t('{name} already has an RSVP with this email address. Enter another address.', { name }),
-  )
+/** Refuses what adding a guest would silently drop: another name, or more plus-ones for someone who has an RSVP. */
+function checkNothingIsDropped(
+  typed: { name: string } & SeatChoices,
+  knownName: string,
+  rsvp: Rsvp | null,
+): Result<null> {
+  const hasRsvp = rsvp !== null && rsvp.status !== 'cancelled'
+  const name = isolateBidi(knownName || typed.name)
+
+  if (knownName && !isSameName(knownName, typed.name))
+    return wrongField(
+      'email',
+      hasRsvp
+        ? t('{name} already has an RSVP with this email address. Enter another address.', { name })
+        : t('This email address belongs to {name}. Enter that name, or another address.', { name }),
+    )
+
+  return hasRsvp && (typed.plusOnes ?? 0) > rsvp.plusOnes
+    ? wrongField('plusOnes', t('{name} already has an RSVP, and can add plus-ones on their RSVP page.', { name }))
+    : ok(null)
 }
 
 /**
@@ -78,15 +92,15 @@ export async function addGuest(
   if (!mayEditEvents(actor)) return eventEditRefusal()
   // Any failure rolls back the transaction, so that no newly created Person row remains.
   return runTransactionOrRollBack(async (tx) => {
-    const { person, isNew } = await lockOrCreatePersonByEmail(tx, guest.email, guest.name)
+    const knownName = await readNameOfAddress(tx, guest.email)
+    const { person } = await lockOrCreatePersonByEmail(tx, guest.email, guest.name)
     if (person.removedAt) return personBlockedError()
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     const before = await readChangedGuest(tx, eventId, person)
-    // A subscriber may have a name without having an account.
-    const subscription = isNew ? await tx.subscription.findUnique({ where: { email: person.email } }) : null
-    const known = { name: subscription?.name || person.name }
-    if (checksName && differsFromAccountName(known, guest.name)) return refuseOtherName(known, before)
+    const rsvp = await store.findRsvp(tx, eventId, person.id)
+    const checked = checksName ? checkNothingIsDropped(guest, knownName ?? person.name, rsvp) : ok(null)
+    if (!checked.ok) return checked
 
     const { mode, plusOnes } = guest
     // `askedAt` is set to 1970, which is before any RSVP deadline: organizers may add guests after the deadline.

@@ -1,10 +1,11 @@
 import { countAttendanceSoFar, listNamesOnlyOnBoard } from '#domains/events/attendance/store'
+import { listWalkIns } from '#domains/events/attendance/store-walk-ins'
 import { listMyRsvps } from '#domains/events/lists/store'
 import { mayEditEvents } from '#domains/events/policy'
 import { readEarlierAnswers } from '#domains/events/regulars/store-earlier-answers'
 import { checkMaySeeGuests } from '#domains/events/roles/queries'
 import { isActiveRsvp } from '#domains/events/rules-guest-state'
-import { type Question, questionsOf } from '#domains/events/rules-rsvp-questions'
+import { questionsOf } from '#domains/events/rules-rsvp-questions'
 import type { SeatPlan } from '#domains/events/seats-and-waitlist/rules'
 import { readSeats } from '#domains/events/seats-and-waitlist/store'
 import { listLatestGuestNames, listPublicGuestNames } from '#domains/events/store-guest-names'
@@ -15,7 +16,15 @@ import type { Event } from '#lib/db/generated/client'
 import { isId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
 import * as store from './store.ts'
-import type { GuestListFilter, GuestListOptions, GuestsPage, ManagedGuest } from './view.ts'
+import {
+  type GuestListFilter,
+  type GuestListOptions,
+  type GuestsPage,
+  guestDisplayName,
+  includesWalkIns,
+  type ManagedGuest,
+  type PeopleOfFilter,
+} from './view.ts'
 
 /** A page of an event's guest list, for organizers. Moderators of a published event get it without email addresses. */
 export async function getGuests(actor: Actor, eventId: string, query: GuestListOptions): Promise<Result<GuestsPage>> {
@@ -38,18 +47,37 @@ async function withEarlierAnswers(event: Event, guests: ManagedGuest[]): Promise
   })
 }
 
-/** All guests of an event, with its slug and questions. Moderators get no email addresses. */
-export async function getAllGuests(
-  actor: Actor,
-  eventId: string,
-  show: GuestListFilter = 'all',
-): Promise<Result<{ slug: string; questions: Question[]; guests: ManagedGuest[] }>> {
+/** All guests of an event. Moderators get no email addresses. */
+export async function getAllGuests(actor: Actor, eventId: string): Promise<Result<{ guests: ManagedGuest[] }>> {
   const event = await checkMaySeeGuests(actor, eventId)
   if (!event.ok) return event
+
+  return ok({ guests: await withEarlierAnswers(event.value, await store.listAllGuests(eventId, actor)) })
+}
+
+/** Exactly the people whom a filter counts, with the event's slug and questions. */
+export async function getPeopleOfFilter(
+  actor: Actor,
+  eventId: string,
+  show: GuestListFilter,
+): Promise<Result<PeopleOfFilter & { slug: string }>> {
+  const event = await checkMaySeeGuests(actor, eventId)
+  if (!event.ok) return event
+
+  const guests: ManagedGuest[] = []
+  const plusOnesOf: string[] = []
+  for (const { isCounted, countedPlusOnes, ...guest } of await store.listCountedParties(eventId, actor, show)) {
+    const plusOnes = isCounted ? Math.min(countedPlusOnes, guest.plusOnes - guest.plusOnesAtHome) : 0
+    if (isCounted) guests.push({ ...guest, plusOnes })
+    plusOnesOf.push(...Array<string>(countedPlusOnes - plusOnes).fill(guestDisplayName(guest)))
+  }
+
   return ok({
     slug: event.value.slug,
     questions: questionsOf(event.value),
-    guests: await withEarlierAnswers(event.value, await store.listAllGuests(eventId, actor, show)),
+    guests: await withEarlierAnswers(event.value, guests),
+    plusOnesOf,
+    walkIns: includesWalkIns(show) ? await listWalkIns(eventId) : [],
   })
 }
 

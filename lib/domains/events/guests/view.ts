@@ -1,5 +1,5 @@
 import type { RsvpState, RsvpStatus } from '#domains/events/rules-guest-state'
-import type { Answer } from '#domains/events/rules-rsvp-questions'
+import type { Answer, Question } from '#domains/events/rules-rsvp-questions'
 import type { SeatMode } from '#domains/events/schema'
 import { perLanguage } from '#lib/language'
 import type { PagePosition } from '#lib/paging'
@@ -32,6 +32,9 @@ export const guestListFilters = [
 ] as const
 /** A filter of the guest list. `came`: known to have attended. `absent`: a no-show at an event with check-ins. */
 export type GuestListFilter = (typeof guestListFilters)[number]
+
+/** Whether a filter counts the people who came without an RSVP or email address. */
+export const includesWalkIns = (show: GuestListFilter): boolean => ['all', 'going', 'came'].includes(show)
 
 /** The filters for invited people, with the answer that each lists. The filter `declined` is for RSVPs. */
 export const inviteeFilters = [
@@ -69,6 +72,8 @@ export type ManagedGuest = {
   mode: SeatMode | null
   wanted: SeatMode | null
   plusOnes: number
+  /** How many of them stayed home, according to the check-in. */
+  plusOnesAtHome: number
   answers: Answer[]
   /** For a regular who has saved no answers for this event: their latest in its series. */
   earlierAnswers?: Answer[]
@@ -77,9 +82,22 @@ export type ManagedGuest = {
   offeredUntil: Date | null
 }
 
+export type PeopleOfFilter = {
+  questions: readonly Question[]
+  guests: readonly ManagedGuest[]
+  /** The guest's name for each plus-one who isn't with them, and so isn't among their `plusOnes`. */
+  plusOnesOf: readonly string[]
+  /** Those who came without an RSVP or email address. */
+  walkIns: readonly { name: string; cameAt: Date }[]
+}
+
 /** What to call a guest in a list. Someone whom an organizer invited to moderate may have no name. */
 export function guestDisplayName({ name, email }: { name: string; email: string | null }): string {
   return name || email || t('No name yet')
+}
+
+export function stayedHomeText(count: number): string {
+  return t('{count, plural, one {# plus-one} other {# plus-ones}} stayed home', { count })
 }
 
 export type GuestsPage = PagePosition & {

@@ -46,23 +46,20 @@ function isRepeatedSendRequest(
 }
 
 /**
- * Like `saveOrSendMessage`, but sends only if the subject, text and audience match the last preview, and the date is the
- * one on the button. Otherwise saves the message and returns `needsPreview`, so that the organizer can check it first.
+ * Like `saveOrSendMessage`, but sends only what the button named. Without scripts, its date and number of people don't
+ * follow the fields. Then this saves the message and returns `needsPreview`, so that the organizer gets a true button.
  */
-export async function saveOrSendPreviewedMessage(
+export async function saveOrSendMessageByButton(
   actor: Actor,
-  typed: MessageInput,
+  input: MessageInput,
 ): Promise<Result<{ needsPreview: boolean }>> {
   if (!isOrganizer(actor)) return eventEditRefusal()
-  const input = await withoutPersonalLinks(db(), typed)
-  const [saved, text] = [await store.findMessage(input.id), renderMarkdown(input.markdown)]
-  const isPreviewed =
-    text.ok &&
-    saved?.markdown === text.value.markdown &&
-    saved.subject === input.subject &&
-    saved.audience.join() === encodeAudience(input).join()
-  const isOnButton = input.buttonDate === undefined || input.buttonDate === (input.date ?? '')
-  const needsPreview = input.intent === 'send' && !(isPreviewed && isOnButton)
+
+  const saved = await store.findMessage(input.id)
+  const hasOtherPeople = input.buttonHasCount === true && saved?.audience.join() !== encodeAudience(input).join()
+  const hasOtherDate = input.buttonDate !== undefined && input.buttonDate !== (input.date ?? '')
+  const needsPreview = input.intent === 'send' && (hasOtherDate || hasOtherPeople)
+
   const done = await saveOrSendMessage(actor, needsPreview ? { ...input, intent: 'save' } : input)
   return done.ok ? ok({ needsPreview }) : done
 }

@@ -43,6 +43,8 @@ export const messageBody = z.object({
   unanswered: checkbox,
   /** The date that the form's button named, or blank if it said “now”. Without scripts, it doesn't follow the field. */
   buttonDate: z.string().max(20).optional(),
+  /** Whether the button said how many people the saved message has. */
+  buttonHasCount: optionalBoolean,
   /** `try` sends a test to the organizer only. */
   intent: z.enum(['save', 'try', 'send']).catch('save'),
 })

@@ -183,7 +183,7 @@ export async function cancelLockedRsvp(
   await cancelRsvpRow(tx, rsvp, sequence, seats.now, why.byDesk, freedRoles)
   await notifyOrganizersIfModerator(tx, seats.event.id, email)
   await requestNotesAfterNo(tx, [seats.event.id], email)
-  await takeBackAttendance(tx, rsvp, seats)
+  await takeBackAttendance(tx, rsvp, seats, why)
 
   await enqueueMail(tx, {
     kind: 'rsvp-cancelled',

@@ -213,10 +213,14 @@ export async function previewSeriesEnd(actor: Actor, id: string, end: SeriesEnd)
   if (!(await store.findSeries(id))) return noSuchSeries()
   const { changes, cancelled, deleted, kept } = await planSeriesEnd(db(), id, end, new Date())
   const { confirmation } = await previewChanges(actor, changes)
-  const listed = (what: string, events: readonly Event[]) =>
-    events.length === 0
-      ? []
-      : [[what, ...events.map(({ startsAt, timeZone }) => formatDay(startsAt, timeZone))].join('\n')]
+  const listed = (what: string, events: readonly Event[]) => {
+    // A skipped date is stored as a draft, but it is off already.
+    const days = events
+      .filter(({ skippedFrom }) => !skippedFrom)
+      .sort((a, b) => a.startsAt.getTime() - b.startsAt.getTime())
+      .map(({ startsAt, timeZone }) => formatDay(startsAt, timeZone))
+    return days.length === 0 ? [] : [[what, ...days].join('\n')]
+  }
   const lines = [
     ...listed(t('These events are canceled:'), cancelled),
     ...listed(t('These drafts are deleted:'), deleted),

@@ -269,6 +269,7 @@ export const recordSchemas = {
     cancelledFrom: rsvpStatus.nullable(),
     cameAt: instant.nullable(),
     cameOnline: flag,
+    plusOnesCame: count.max(1000).nullable().default(null),
     seatedFrom: shortText.nullable(),
     doorName: shortText.nullable(),
     sequence: z.int32().min(-1),

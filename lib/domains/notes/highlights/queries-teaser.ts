@@ -39,7 +39,8 @@ async function readPublishedTitles(eventId: string): Promise<Set<string>> {
   const notes = await db().$queryRaw<{ tree: Root }[]>`
     SELECT n."tree" FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId"
      WHERE n."status" = 'published' AND event_is_public(e) AND e."id" IN (
-       SELECT previous_event_id(${eventId}::uuid) UNION SELECT "carriedBoardId" FROM "Topic" WHERE "boardId" = ${eventId}::uuid)`
+       SELECT previous_event_id(${eventId}::uuid, with_content => true)
+       UNION SELECT "carriedBoardId" FROM "Topic" WHERE "boardId" = ${eventId}::uuid)`
 
   return new Set(notes.flatMap(({ tree }) => tree.children.flatMap(titlesIn)))
 }

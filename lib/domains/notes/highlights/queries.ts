@@ -21,14 +21,14 @@ const maxTakeaways = 3
 const published = Prisma.sql`"Notes" n JOIN "Event" e ON e."id" = n."eventId" AND n."status" = 'published' AND event_is_public(e)`
 
 /**
- * Up to three takeaways of the previous event. Null if it has no published notes. There is no fallback to an older event,
- * because the page labels them "last time".
+ * Up to three takeaways of the last event with a discussion. Null if it has no published notes. There is no fallback to an
+ * older one, because the page labels them "last time".
  */
 export async function getPreviousEventHighlights(eventId: string): Promise<Highlights | null> {
   // The tree comes as text, so that it is parsed only on a cache miss.
   const [row] = await db().$queryRaw<(Omit<Highlights, 'takeaways'> & { treeJson: string })[]>`
     ${prepared} SELECT e."slug", e."title", e."startsAt", e."timeZone", n."tree"::text AS "treeJson"
-      FROM ${published} WHERE e."id" = (SELECT previous_event_id(${eventId}::uuid))`
+      FROM ${published} WHERE e."id" = (SELECT previous_event_id(${eventId}::uuid, with_content => true))`
   if (!row) return null
 
   const { treeJson, ...event } = row

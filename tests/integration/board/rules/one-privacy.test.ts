@@ -148,11 +148,11 @@ it('shows a moderator only the name that they typed beside a member’s address'
   const [mo, zora] = [await aMember('Mo'), await aMember('Zora')]
   await db().eventModerator.create({ data: { eventId: id, personId: mo.personId } })
   const moderator = actorOf(mo, 'member')
-  accepted(await addWalkIn(moderator, id, { id: newId(), name: 'Typed', email: `${zora.personId}@example.org` }))
-  expect((await getLatestGuests(moderator, id)).names).toEqual(['Typed'])
-  expect((await getBoardPrivacyInfo(moderator, id))?.names).toEqual(['Mo', 'Typed'])
+  accepted(await addWalkIn(moderator, id, { id: newId(), name: 'ZORA', email: `${zora.personId}@example.org` }))
+  expect((await getLatestGuests(moderator, id)).names).toEqual(['ZORA'])
+  expect((await getBoardPrivacyInfo(moderator, id))?.names).toEqual(['Mo', 'ZORA'])
   const organizer = actorOf(await aMember('Olga', 'organizer'), 'organizer')
-  expect((await getBoardPrivacyInfo(organizer, id))?.names).toEqual(['Mo', 'Typed', 'Zora'])
+  expect((await getBoardPrivacyInfo(organizer, id))?.names.toSorted()).toEqual(['Mo', 'ZORA', 'Zora'])
 })
 
 describe('a copy', () => {

@@ -107,6 +107,25 @@ describe('a skipped date', () => {
   })
 })
 
+describe('the preview of End series', () => {
+  const end = { reason: 'Never mind.' }
+
+  it('lists a moved date in its new place', async () => {
+    const { olga, id, first } = await threeEvents({ publishes: 'true' })
+    const moved = { date: '2099-02-20', startsAt: new Date('2099-02-20T18:00Z'), endsAt: new Date('2099-02-20T19:00Z') }
+    await db().event.update({ where: { id: first }, data: moved })
+
+    expect(valued(await previewSeriesEnd(olga, id, end)).changes[0]).toMatch(/February 12.*February 20.*March/s)
+  })
+
+  it('calls no skipped date a draft', async () => {
+    const { olga, id } = await threeEvents({ publishes: 'true' })
+    valued(await skipSeriesDate(olga, id, february))
+
+    expect(valued(await previewSeriesEnd(olga, id, end)).changes.join()).not.toMatch(/draft|February/)
+  })
+})
+
 describe('an event’s own text', () => {
   it.each([own, { links: 'Slides https://example.org/slides' }])('stops Until and End series: %o', async (text) => {
     const { olga, id, first, second, editOne, editAll } = await threeEvents({ publishes: 'false' })

@@ -92,7 +92,7 @@ it('refuses to add people early, to other events, and those who were blocked', a
   expect(codeOf(await addWalkIn(visitor, event.id, di))).toBe('sign-in-first')
   expect(await db().person.count({ where: { email: di.email } })).toBe(0)
   await db().person.update({ where: { id: ana.id }, data: { removedAt: new Date() } })
-  expect(codeOf(await addWalkIn(olga, event.id, { ...di, email: ana.email }))).toBe('removed')
+  expect(codeOf(await addWalkIn(olga, event.id, { ...di, name: 'Ana', email: ana.email }))).toBe('removed')
   expect(await rsvpsOf(event)).toEqual([])
 })
 

@@ -254,9 +254,9 @@ describe('the door', () => {
     const here = async (viewer: Member) =>
       valued(await getCheckInList(viewer, event.id)).guests.flatMap(({ name, came }) => (came ? name : []))
     expect(await here(mo)).toEqual(['Other', 'Typed'])
-    expect(await here(olga)).toEqual(['Other', 'Private'])
+    expect(await here(olga)).toEqual(['Other', 'Typed'])
     expect(valued(await getGuests(mo, event.id, guestListQuery.parse({ q: 'Private' }))).found).toBe(0)
-    valued(await addWalkIn(mo, event.id, { id: newId(), name: 'Gus Grant', email: guest.email }))
+    valued(await addWalkIn(mo, event.id, { id: newId(), name: 'gus', email: guest.email }))
     expect(await here(mo)).toEqual(['Gus', 'Other', 'Typed'])
   })
 })

@@ -5,7 +5,7 @@ import {
   deleteMessageDraft,
   queueMessageMails,
   saveOrSendMessage,
-  saveOrSendPreviewedMessage,
+  saveOrSendMessageByButton,
 } from '#domains/events/messages/commands'
 import { getMessage, getMessages } from '#domains/events/messages/queries'
 import { messageBody } from '#domains/events/messages/schema'
@@ -236,11 +236,29 @@ it('is only saved if its button named another time than its fields', async () =>
   const message = aMessage(event, { going: true })
   valued(await saveOrSendMessage(olga, message))
   const press = async (revision: number, fields: object) =>
-    valued(await saveOrSendPreviewedMessage(olga, { ...message, intent: 'send', revision, ...fields })).needsPreview
+    valued(await saveOrSendMessageByButton(olga, { ...message, intent: 'send', revision, ...fields })).needsPreview
 
   expect(await press(1, { buttonDate: date })).toBe(true)
   expect(await press(2, { buttonDate: '', date, time: '09:30' })).toBe(true)
   expect(await press(3, { buttonDate: date, date, time: '09:30' })).toBe(false)
+})
+
+it.each([
+  ['sending', {}],
+  ['scheduled', { date: '2099-01-18', time: '09:30' }],
+])('is %s at the first press after an edit, unless the button counted other people', async (state, when) => {
+  const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
+  valued(await rsvpAsMember(await aMember('Ana'), event.id))
+  const message = aMessage(event, { waitlist: true })
+  valued(await saveOrSendMessage(olga, message))
+  const press = async (revision: number, fields: object) => {
+    valued(await saveOrSendMessageByButton(olga, { ...message, intent: 'send', revision, ...when, ...fields }))
+    return valued(await getMessage(olga, { eventId: event.id, id: message.id, page: 1 }, readTopicTeaser))
+  }
+
+  expect(await press(1, { going: true, buttonHasCount: true })).toMatchObject({ state: 'draft' })
+  const edit = { subject: 'New subject', markdown: 'New text.', going: true, waitlist: false }
+  expect(await press(2, edit)).toMatchObject({ state, saved: { subject: 'New subject' } })
 })
 
 /** Schedules a message, and lets its time come. */

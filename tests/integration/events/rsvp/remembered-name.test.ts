@@ -43,7 +43,7 @@ it('names them at later events, until they turn it off', async () => {
 it.each(['a walk-in', 'a guest who had canceled'])('doesn’t apply to a seat added at the door for %s', async (who) => {
   const [{ ana }, olga] = [await remembered(), await aMember('Olga', 'organizer')]
   const event = await anEvent({ startsAt: fromNow(-60_000), endsAt: fromNow(hour) })
-  if (who === 'a walk-in') valued(await addWalkIn(olga, event.id, { id: newId(), name: 'Nobody', email: ana.email }))
+  if (who === 'a walk-in') valued(await addWalkIn(olga, event.id, { id: newId(), name: 'Ana', email: ana.email }))
   else {
     valued(await rsvpAsMember(ana, event.id))
     valued(await cancelRsvpAsMember(ana, event.id))

@@ -66,6 +66,7 @@ export async function GuestList(props: Props): Promise<ReactNode> {
         <GuestMenu
           {...{ eventId, listQuery, addresses }}
           counts={guests.counts}
+          people={guests.people}
           mayImport={mayEditEvents(actor) && event.status === 'published'}
           listsInvitees={Boolean(invitees)}
         />
@@ -75,6 +76,7 @@ export async function GuestList(props: Props): Promise<ReactNode> {
           action={add}
           eventId={eventId}
           separate={event.separateSeats}
+          maxPlusOnes={event.plusOnes}
           panel={{ isOpen: asked.open === 'add', closeHref: href({}), openerId: toolbarIds.add }}
         />
       ) : null}

@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest'
+import { isSameName } from '#domains/events/guests/rules-same-name'
+
+it.each([
+  ['Bo Chen', 'Chen, Bo', true],
+  ['Fay Müller', 'fay  muller', true],
+  ['Anne-Marie Roy', 'Anne Marie Roy', true],
+  ['🙂', '🙂', true],
+  ['Fay Müller', 'Karl Müller', false],
+  ['Fay Müller', 'Müller', false],
+  ['Fay Müller', 'Fay and Karl Müller', false],
+  ['Al Roy', 'Al Roy Jr.', false],
+  ['🙂', '🙃', false],
+  ['', '', false],
+])('takes “%s” and “%s” for one person: %s', (one, other, isSame) => {
+  expect([isSameName(one, other), isSameName(other, one)]).toEqual([isSame, isSame])
+})
