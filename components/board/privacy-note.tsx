@@ -18,5 +18,5 @@ export function OnlookerNote(): ReactNode {
   const { hasNotes } = useBoardEvent()
   if (!useBoard(isOnlooker) || hasNotes) return null
 
-  return <p>{t('The notes are private, so ask someone at the event to let you in.')}</p>
+  return <p>{t('The notes are private, so ask a moderator to let you in.')}</p>
 }

@@ -55,6 +55,25 @@ const letIn = userStep('PERSON lets one of those who wait at EVENT in', [scannin
   return done
 })
 
+const turnDown = userStep('PERSON turns down one of those who wait at EVENT', ['organizer'], {}, (scene) =>
+  send(scene, ({ people }) => {
+    const person = people.find(({ name, waits }) => waits && name === onlooker)
+    return person && { type: 'turn-down', participantIds: [person.id] }
+  }),
+)
+
+/** The oracles notice if the onlooker reads a note afterwards. */
+const letInFromOldPage = userStep(
+  'PERSON lets all in at EVENT, with a name that was turned down',
+  [scanning],
+  {},
+  (scene) =>
+    send(scene, ({ people }) => {
+      const participantIds = people.filter(({ name }) => name === admitted || name === onlooker).map(({ id }) => id)
+      return participantIds.length === 2 ? { type: 'let-in', participantIds } : null
+    }),
+)
+
 const removeAuthor = userStep(
   'PERSON removes the topic’s author at EVENT, with their texts',
   ['organizer'],
@@ -66,7 +85,7 @@ const removeAuthor = userStep(
 )
 
 /**
- * Of five people on a board with private notes, one has a seat, one the room's link, and one is let in. Their notes outlast the
+ * Of five people on a board with private notes, one has a seat, one the room's link, one is let in, and one turned down. Their notes outlast the
  * removal of the topic's author.
  */
 export const roomPlans: fc.Arbitrary<Plan> = fc.record({
@@ -83,11 +102,14 @@ export const roomPlans: fc.Arbitrary<Plan> = fc.record({
         writeNote(seated),
         scan,
         letIn,
+        turnDown,
+        letInFromOldPage,
         moderate({ type: 'renew-code' }),
         ...[scanning, admitted].map(writeNote),
         removeAuthor,
         board.undo,
         board.close,
+        moderate({ type: 'renew-code' }),
       ),
     ),
   ),

@@ -333,9 +333,9 @@ test('shows the notes and people of a private meeting that is over only to those
     const board = `${site.base}/api/boards/${event.id}`
     const author = await joinedAsGuest(site, event.id, 'Bartholomew')
     const topicId = await post(board, author, 'commands', { type: 'propose', title: 'Saying no' })
-    await post(board, author, 'commands', { type: 'add-line', topicId, kind: 'note', text: 'Ask for a sabbatical' })
     const participantIds = [(await look(board, author)).me?.id]
     await post(board, world.cookies.organizer, 'commands', { type: 'let-in', participantIds })
+    await post(board, author, 'commands', { type: 'add-line', topicId, kind: 'note', text: 'Ask for a sabbatical' })
     await post(board, world.cookies.member, 'participants', { name: 'Mia', watching: true })
     if (closes) await post(board, world.cookies.organizer, 'commands', { type: 'set-phase', phase: 'closed' })
     else await site.client.query('UPDATE "Event" SET "endsAt" = $2 WHERE id = $1', [event.id, hours(-0.1)])

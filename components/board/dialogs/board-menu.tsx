@@ -35,6 +35,7 @@ import { t } from '#lib/translation/t'
 
 /** Everything that isn't needed in every meeting. */
 export function BoardMenu(): ReactNode {
+  const { practice } = useBoardLive()
   const isOpen = useBoard(takesChanges)
   const moderator = useBoard((state) => isModerator(state) && !state.view.cancelled)
   const hasLog = useBoard(({ view }) => view.acts.length > 0)
@@ -49,6 +50,11 @@ export function BoardMenu(): ReactNode {
       {isOpen ? <MeetingItems /> : null}
       {isOpen && moderator ? <ModeratorToolItems /> : null}
       <div className="menu-items">
+        {!isOpen && (moderator || practice) ? (
+          <DialogItem icon={Share} dialog={{ kind: 'invite' }}>
+            {t('Share')}
+          </DialogItem>
+        ) : null}
         {hasLog ? (
           <DialogItem icon={History} dialog={{ kind: 'log' }}>
             {t('Moderator log')}
@@ -149,17 +155,10 @@ function PracticeItems(): ReactNode {
   if (!practice && !(moderator && stage === 'before')) return null
 
   return (
-    <>
-      {stage === 'closed' ? (
-        <DialogItem icon={Share} dialog={{ kind: 'invite' }}>
-          {t('Share')}
-        </DialogItem>
-      ) : null}
-      {/* A plain link, because only a full page load resets the practice board. */}
-      <a href={paths.practiceBoard()} className="menu-item">
-        <Icon of={GraduationCap} size={18} />
-        {practice ? t('Start over') : t('Practice first')}
-      </a>
-    </>
+    // A plain link, because only a full page load resets the practice board.
+    <a href={paths.practiceBoard()} className="menu-item">
+      <Icon of={GraduationCap} size={18} />
+      {practice ? t('Start over') : t('Practice first')}
+    </a>
   )
 }

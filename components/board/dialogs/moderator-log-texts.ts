@@ -3,23 +3,28 @@ import { bidiIsolate } from '#components/board/parts/labels-and-formatting.ts'
 import type { ActKind } from '#domains/board/decide/moderator-log'
 import type { ActView } from '#domains/board/view/moderator-log'
 import { cutAtWord } from '#lib/text/unicode'
+import { joinWithAnd } from '#lib/text/wording'
 import { t, tIn } from '#lib/translation/t'
 
 type NameIndex = Pick<BoardIndex, 'topics' | 'people'>
 
 /** A log entry as a sentence, such as "Mo started “Tea”". Uses only names that this viewer may see. */
 export function logEntryText(
-  { kind, by, target, table }: Pick<ActView, 'kind' | 'by' | 'target' | 'table'>,
+  { kind, by, target, others = [], table }: Pick<ActView, 'kind' | 'by' | 'target' | 'others' | 'table'>,
   named: NameIndex,
   meId?: string,
   maxTitleLength = Number.POSITIVE_INFINITY,
 ): string {
+  const personOf = (id: string | null) =>
+    personNameOf(id, named) ?? tIn('in place of the person in a log entry', 'someone')
   const sentence = sentenceOf(kind as ActKind, {
     byYou: by === meId,
     hasTarget: target !== null,
-    name: personNameOf(by, named) ?? (table ? t('Someone') : t('A moderator')),
+    name: personNameOf(by, named) ?? (table || kind === 'let-in' ? t('Someone') : t('A moderator')),
     topic: quotedTitleOf(target, named, maxTitleLength) ?? tIn('in place of a title', 'a topic'),
-    person: personNameOf(target, named) ?? tIn('in place of the person in a log entry', 'someone'),
+    into: quotedTitleOf(others[0] ?? null, named, maxTitleLength),
+    person: personOf(target),
+    people: joinWithAnd(others.map(personOf)),
   })
   return table ? `${sentence} · ${t('table {table}', { table })}` : sentence
 }
@@ -37,15 +42,19 @@ function personNameOf(id: string | null, { people }: NameIndex): string | null {
 }
 
 function quotedTitleOf(id: string | null, { topics }: NameIndex, maxTitleLength: number): string | null {
-  const topic = topics.get(id ?? '')
+  const merged = () => [...topics.values()].flatMap((one) => one.merged ?? []).find((one) => one.id === id)
+  const topic = topics.get(id ?? '') ?? (id ? merged() : undefined)
   return topic && !topic.secret ? t('“{title}”', { title: bidiIsolate(cutAtWord(topic.title, maxTitleLength)) }) : null
 }
 
-/** `name` is who acted. `topic` or `person` is their target. */
-type Entry = { byYou: boolean; hasTarget: boolean; name: string; topic: string; person: string }
+/** `name` is who acted. `topic` or `person` is their target, and `into` or `people` its `others`. */
+type Entry = { byYou: boolean; hasTarget: boolean; into: string | null } & Record<
+  'name' | 'topic' | 'person' | 'people',
+  string
+>
 
 // biome-ignore lint/complexity/noExcessiveCognitiveComplexity: a flat list of texts, with a case for each kind of entry
-function sentenceOf(kind: ActKind, { byYou, hasTarget, name, topic, person }: Entry): string {
+function sentenceOf(kind: ActKind, { byYou, hasTarget, name, topic, into, person, people }: Entry): string {
   switch (kind) {
     case 'phase-collecting':
       return byYou ? t('You went back to collecting topics') : t('{name} went back to collecting topics', { name })
@@ -80,7 +89,15 @@ function sentenceOf(kind: ActKind, { byYou, hasTarget, name, topic, person }: En
     case 'unlock-board':
       return byYou ? t('You unlocked the board') : t('{name} unlocked the board', { name })
     case 'let-in':
+      if (people)
+        return byYou
+          ? t('You let {people} read the notes', { people })
+          : t('{name} let {people} read the notes', { name, people })
       return byYou ? t('You let people read the notes') : t('{name} let people read the notes', { name })
+    case 'turn-down':
+      return byYou
+        ? t('You didn’t let {people} read the notes', { people })
+        : t('{name} didn’t let {people} read the notes', { name, people: people || person })
     case 'renew-code':
       return byYou ? t('You changed the board code') : t('{name} changed the board code', { name })
     case 'fresh-ballots':
@@ -107,6 +124,10 @@ function sentenceOf(kind: ActKind, { byYou, hasTarget, name, topic, person }: En
     case 'move-topic':
       return byYou ? t('You moved {topic}', { topic }) : t('{name} moved {topic}', { name, topic })
     case 'merge-topics':
+      if (into)
+        return byYou
+          ? t('You merged {topic} with {into}', { topic, into })
+          : t('{name} merged {topic} with {into}', { name, topic, into })
       return byYou
         ? t('You merged {topic} with another topic', { topic })
         : t('{name} merged {topic} with another topic', { name, topic })

@@ -8,13 +8,14 @@ import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { OnCallBadge, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { HaveSeatButton } from '#components/board/seat/have-seat-button.tsx'
-import { LetInButton } from '#components/board/seat/let-in.tsx'
+import { LetInOrAnswer, namesSettleMs } from '#components/board/seat/let-in.tsx'
 import { hasGivenOnlyName, isModerator } from '#components/board/seat/people.ts'
 import { useLeaveBoard } from '#components/board/seat/use-leave-board.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
+import { useJustChanged } from '#components/ui/use-just-changed.ts'
 import { idsWithEqualNames } from '#domains/board/view/duplicate-names'
 import type { PersonView } from '#domains/board/view/view'
 import { t } from '#lib/translation/t'
@@ -28,9 +29,9 @@ export function ParticipantList(): ReactNode {
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when someone comes or goes
   useEffect(refreshPresence, [present])
 
-  // No one can be removed from a closed board.
   const marksEqualNames = useBoard((state) => isModerator(state) && state.view.stage !== 'closed')
   const marked = idsWithEqualNames(marksEqualNames ? people : [])
+  const hasMoved = useJustChanged(people.map(({ id }) => id).join(), namesSettleMs)
 
   return (
     <>
@@ -43,16 +44,18 @@ export function ParticipantList(): ReactNode {
       ) : null}
       <ul className="people">
         {people.map((person) => (
-          <PersonRow key={person.id} person={person} hasEqualName={marked.has(person.id)} />
+          <PersonRow key={person.id} person={person} hasEqualName={marked.has(person.id)} hasMoved={hasMoved} />
         ))}
       </ul>
-      <RemovedPeople />
+      <RemovedPeople hasMoved={hasMoved} />
       <RefusalMessage place="people" />
     </>
   )
 }
 
-function PersonRow({ person, hasEqualName }: { person: PersonView; hasEqualName: boolean }): ReactNode {
+type RowProps = { person: PersonView; hasEqualName: boolean; hasMoved: boolean }
+
+function PersonRow({ person, hasEqualName, hasMoved }: RowProps): ReactNode {
   const { id, name, hidden, moderates, table } = person
   const mine = useBoard((state) => state.me?.id === id)
   const moderator = useBoard(isModerator)
@@ -67,7 +70,7 @@ function PersonRow({ person, hasEqualName }: { person: PersonView; hasEqualName:
         <PersonStatus id={id} />
         {table ? <span className="fact text-muted">{t('Table {table}', { table })}</span> : null}
         {moderates ? <Badge>{t('Moderator')}</Badge> : null}
-        <LetInButton person={person} place="people" />
+        <LetInOrAnswer person={person} hasMoved={hasMoved} />
         {hidden && (moderator || mine) ? (
           <span className="fact text-muted">
             {mine ? t('A moderator hid your name. Others see “Someone”.') : t('Name hidden')}
@@ -121,9 +124,9 @@ function OwnNameLine(): ReactNode {
 }
 
 /** Lists the people who were removed from the board, each with a button to let them back in. For moderators only. */
-function RemovedPeople(): ReactNode {
+function RemovedPeople({ hasMoved }: { hasMoved: boolean }): ReactNode {
   const removed = useBoard((state) => state.view.removed)
-  const closed = useBoard((state) => state.view.stage === 'closed')
+  const cancelled = useBoard((state) => state.view.cancelled)
   if (removed.length === 0) return null
   return (
     <section aria-labelledby="taken-off" className="grid gap-2">
@@ -134,11 +137,12 @@ function RemovedPeople(): ReactNode {
         {removed.map((person) => (
           <li key={person.id}>
             <PersonName person={person} marksGuests />
-            {closed ? null : (
+            {cancelled ? null : (
               <CommandButton
                 size="small"
                 variant="secondary"
                 place="people"
+                aria-disabled={hasMoved}
                 command={{ type: 'readmit-participant', participantId: person.id }}
                 aria-label={t('Let {name} back in', { name: person.name })}
               >

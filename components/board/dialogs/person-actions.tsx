@@ -15,6 +15,7 @@ type Props = { person: PersonView }
 /** What a moderator can do with one person. The ⋯ of that person's row unfolds it. */
 export function PersonActions({ person }: Props): ReactNode {
   const isOpen = useBoard(takesChanges)
+  const cancelled = useBoard(({ view }) => view.cancelled)
   const mine = useBoard(({ me }) => me?.id === person.id)
   const actions = useRef<HTMLDivElement>(null)
 
@@ -24,12 +25,8 @@ export function PersonActions({ person }: Props): ReactNode {
     <div ref={actions} className="person-actions">
       <HideNameButton person={person} />
       {isOpen && mine && person.moderates ? <StepDownButton person={person} /> : null}
-      {isOpen && !mine ? (
-        <>
-          <ModeratorRoleButton person={person} />
-          <RemoveButton person={person} />
-        </>
-      ) : null}
+      {isOpen && !mine ? <ModeratorRoleButton person={person} /> : null}
+      {cancelled || mine ? null : <RemoveButton person={person} />}
     </div>
   )
 }

@@ -8,12 +8,12 @@ import { formatAdmissionCode, withoutUrlScheme } from '#components/board/parts/l
 import { openFailedRefusal } from '#components/board/parts/lazy-module-hook.ts'
 import { CommandItem, MenuButton } from '#components/board/parts/menu-items.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
-import { isModerator } from '#components/board/seat/people.ts'
+import { isModerator, takesChanges } from '#components/board/seat/people.ts'
 import { Button, ButtonLink } from '#components/ui/button.tsx'
 import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { useIsMembersOnly } from '#components/ui/site-access.tsx'
-import type { Admission } from '#domains/site/view'
+import type { BoardView } from '#domains/board/view/view'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { linkWithCode } from '#lib/text/room-link'
@@ -33,8 +33,9 @@ const admissionTextsForMembers = perLanguage(() => ({
   code: t('Members with the code or an RSVP can join.'),
 }))
 
-function whoCanJoinText(admission: Admission, locked: boolean, membersOnly: boolean): string {
-  if (!locked) return (membersOnly ? admissionTextsForMembers() : admissionTexts())[admission]
+function whoCanJoinText({ stage, locked, settings }: BoardView, membersOnly: boolean): string {
+  if (stage === 'closed') return t('This board is closed.')
+  if (!locked) return (membersOnly ? admissionTextsForMembers() : admissionTexts())[settings.admission]
 
   return membersOnly
     ? t('This board is locked, so no one new can join. Members can follow along.')
@@ -45,7 +46,7 @@ function whoCanJoinText(admission: Admission, locked: boolean, membersOnly: bool
 export function ShareSheet(): ReactNode {
   const { joinAddress, mode, isDraft } = useBoardEvent()
   const membersOnly = useIsMembersOnly()
-  const whoCanJoin = useBoard(({ view }) => whoCanJoinText(view.settings.admission, view.locked, membersOnly))
+  const whoCanJoin = useBoard(({ view }) => whoCanJoinText(view, membersOnly))
   const code = useBoard(({ me }) => me?.code)
   const needsCode = useBoard(({ view }) => view.settings.admission === 'code')
   const opensNotes = useBoard(({ view }) => view.settings.notesHidden) && code !== undefined && !membersOnly
@@ -168,15 +169,18 @@ function AddressAndCode({ address, code, needsCode, withQrCode }: AddressProps):
 /** These leave the dialog open, which shows their result. */
 function AdmissionItems({ hasCode }: { hasCode: boolean }): ReactNode {
   const locked = useBoard(({ view }) => view.locked)
+  const isOpen = useBoard(takesChanges)
   return (
     <>
-      <CommandItem
-        icon={locked ? LockOpen : Lock}
-        place="invite"
-        command={{ type: locked ? 'unlock-board' : 'lock-board' }}
-      >
-        {locked ? t('Unlock board') : t('Lock board')}
-      </CommandItem>
+      {isOpen ? (
+        <CommandItem
+          icon={locked ? LockOpen : Lock}
+          place="invite"
+          command={{ type: locked ? 'unlock-board' : 'lock-board' }}
+        >
+          {locked ? t('Unlock board') : t('Lock board')}
+        </CommandItem>
+      ) : null}
       {hasCode ? (
         <CommandItem icon={RefreshCw} place="invite" command={{ type: 'renew-code' }}>
           {t('Change code')}

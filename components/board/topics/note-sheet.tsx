@@ -8,7 +8,7 @@ import { useBoardEvent } from '#components/board/parts/event-context.tsx'
 import { HideItem } from '#components/board/parts/hide-item.tsx'
 import { bidiIsolate } from '#components/board/parts/labels-and-formatting.ts'
 import { DialogItem } from '#components/board/parts/menu-items.tsx'
-import { takesChanges } from '#components/board/seat/people.ts'
+import { mayWriteNotes } from '#components/board/seat/people.ts'
 import type { Id } from '#domains/board/model/state'
 import { urlsOfLine } from '#domains/board/view/extract-urls'
 import type { LineView } from '#domains/board/view/view'
@@ -27,7 +27,7 @@ export function NoteSheet({ lineId }: { lineId: Id }): ReactNode {
   const line = useNote(lineId)
   const { pageTime } = useBoardLive()
   const mine = useBoard((state) => line !== undefined && isOwnLine(state, line))
-  const isOpen = useBoard(takesChanges)
+  const mayWrite = useBoard(mayWriteNotes)
   const mayRemove = useBoard((state) => line !== undefined && mayRemoveLine(state, line, pageTime))
   if (!line) return <p>{t('This is no longer on the board.')}</p>
 
@@ -37,7 +37,7 @@ export function NoteSheet({ lineId }: { lineId: Id }): ReactNode {
         <NoteText line={line} />
       </div>
       <div className="menu-items">
-        {mine && isOpen && !line.hidden ? (
+        {mine && mayWrite && !line.hidden ? (
           <DialogItem
             icon={Pencil}
             dialog={{ kind: 'edit-note', lineId }}

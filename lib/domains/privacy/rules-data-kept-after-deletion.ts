@@ -100,8 +100,10 @@ export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
     ],
   },
   {
-    what: t('For each board: whether you were let in to its private notes, and whether you had a seat or a role.'),
-    columns: ['Participant.letIn', 'Participant.belonged'],
+    what: t(
+      'For each board: whether you were let in to its private notes or turned down, and whether you had a seat or a role.',
+    ),
+    columns: ['Participant.letIn', 'Participant.turnedDown', 'Participant.belonged'],
   },
   {
     what: t(

@@ -151,6 +151,7 @@ export async function readBoardParticipations(tx: Tx, personId: string) {
       attended: true,
       attendedEarly: true,
       letIn: true,
+      turnedDown: true,
       belonged: true,
       hadCanceled: true,
       moderates: true,

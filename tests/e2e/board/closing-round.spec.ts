@@ -119,7 +119,7 @@ test('publishing the notes ends the closing round for onlookers, and later takea
 
     await expect(round.filter({ hasText: 'Ask early' })).toHaveCount(0)
     await expect(onlooker.getByRole('link', { name: 'Read notes' })).toBeVisible()
-    await expect(onlooker.getByText('The notes are private, so ask someone')).toHaveCount(0)
+    await expect(onlooker.getByText('The notes are private, so ask a moderator')).toHaveCount(0)
     await keepScreen(onlooker, 'an onlooker has their own takeaway')
   })
 

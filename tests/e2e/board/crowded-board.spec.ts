@@ -194,6 +194,22 @@ test.describe('a moderator on a phone', () => {
   })
 })
 
+test('large text cuts nothing off the header’s second line', async ({ page, room }) => {
+  const isCut = (one: Element) => one.scrollHeight > one.clientHeight + 2 || one.scrollWidth > one.clientWidth
+  await page.setViewportSize({ ...phone, width: 320 })
+  const session = await page.context().newCDPSession(page)
+  await session.send('Page.enable')
+  await session.send('Page.setFontSizes', { fontSizes: { standard: 32 } })
+  await room.discuss()
+
+  await openAs('guest', page, room)
+  expect.soft(await page.locator('.board-subtitle').evaluate(isCut)).toBe(false)
+
+  await openAs('moderator', page, room)
+  await room.moderate({ type: 'renew-code' })
+  expect(await page.locator('.board-name').getByText('You changed the board code').evaluate(isCut)).toBe(false)
+})
+
 for (const [who, viewports] of [
   ['guest', [phone, { width: 1280, height: 720 }]],
   ['moderator', [phone]],

@@ -70,23 +70,35 @@ test('a moderator or the room’s link lets people read a private board', async 
   const { id, board, moderate, discuss } = await aPrivateBoard(moderator.request)
   const participants = `/api/boards/${id}/participants`
 
-  await test.step('a member waits by opening the board, and one press lets in all who wait', async () => {
+  await test.step('a member waits by opening the board, and one press lets in all who weren’t turned down', async () => {
     await using device = await browser.newContext()
     const member = await device.newPage()
     await signInAs(member, 'member')
     await member.goto(board)
     await discuss()
-    await expect(member.getByText('The notes are private, so ask someone')).toBeVisible()
+    await expect(member.getByText('The notes are private, so ask a moderator')).toBeVisible()
     await expect(member.getByText('Half of my team')).toHaveCount(0)
     await visitor.post(participants, { data: { id: newId(), name: 'Zoë' } })
 
+    await using strangersDevice = await browser.newContext()
+    await strangersDevice.request.post(participants, {
+      data: { id: newId(), name: 'A stranger with a very long name' },
+    })
+
     await moderator.goto(board)
     const waiting = moderator.getByRole('region', { name: 'Waiting to read the notes' })
-    await expect(waiting.getByRole('listitem')).toHaveCount(2)
+    await expect(waiting.getByRole('listitem')).toHaveCount(3)
+    const lastButton = waiting.getByRole('button', { name: 'Let in Zoë' })
+    const placeBefore = await lastButton.boundingBox()
+    await waiting.getByRole('button', { name: /^Turn down A stranger/ }).click()
+    await expect(waiting.getByText('Turned down')).toBeVisible()
+    expect(await lastButton.boundingBox()).toEqual(placeBefore)
+
     await waiting.getByRole('button', { name: 'Let all in' }).click()
     await expect(member.getByText('Half of my team')).toBeVisible()
     await expect(waiting).toBeHidden()
     expect(await (await visitor.get(board)).text()).toContain('Half of my team')
+    expect(await (await strangersDevice.request.get(board)).text()).not.toContain('Half of my team')
   })
 
   await test.step('the big screen has the room’s link only from Share, and follows Change code', async () => {
@@ -124,7 +136,7 @@ test('a moderator or the room’s link lets people read a private board', async 
     await onlooker.request.post(participants, { data: { id: newId(), name: 'x' } })
     await moderate({ type: 'set-phase', phase: 'closed' })
     await onlooker.goto(pathname)
-    await expect(onlooker.getByText('The notes are private, so ask someone')).toBeVisible()
+    await expect(onlooker.getByText('The notes are private, so ask a moderator')).toBeVisible()
     await onlooker.goto(pathname + hash)
     await expect(onlooker.getByText('Half of my team')).toBeAttached()
   })

@@ -19,3 +19,14 @@ it('shows authors their own lines, and no others, once publishing has made the b
   await send({ type: 'remove-line', lineId: noteId }, zora)
   expect(await draft()).not.toContain('damp')
 })
+
+it('takes a person’s lines out of the draft if they are removed with them after closing, and Undo brings them back', async () => {
+  const { eventId, zoraId, send, draft } = await aDraftWithTypos()
+  await send({ type: 'remove-participant', participantId: zoraId, words: true })
+  expect(await draft()).not.toMatch(/damp|Globex/)
+  expect(await draft()).toContain('Ask an auditor')
+
+  const removal = await db().boardAct.findFirstOrThrow({ where: { boardId: eventId, kind: 'remove-participant' } })
+  await send({ type: 'undo', actId: removal.id })
+  expect(await draft()).toContain('damp')
+})

@@ -15,7 +15,7 @@ export function* kept({ world, readings }: Evidence): Iterable<Breach> {
     if (meeting.unmerged.has(user.name)) continue
     if (meeting.opened.has(user.name) && !page.me)
       yield new Breach('Kept: people stay who they were on a board', `${user.label}, ${labelOf(event)}`)
-    // Someone who wrote a note before or after the meeting, or as an onlooker, can't read private notes.
+    // Someone who wrote a note while the notes were public may not read them once they are private.
     const readsNotes =
       !meeting.notesHidden || (tookPart(meeting, user.name) && standingOf(world, event, user).ofTheRoom)
     const own = textsOf(world, event).filter((word) => isOwn(user, word) && (word.kind === 'topic' || readsNotes))

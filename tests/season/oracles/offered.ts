@@ -26,13 +26,12 @@ const offers: Record<string, (viewer: Viewer) => Order | false> = {
     // Once the notes have readers, its author may only be able to take it back.
     if (own && event.notes?.hasReaders) return !isHidden(event, own) && { type: 'remove-takeaway' }
 
-    return cameAndClosed(viewer, day) && !isHidden(event, own) && { type: 'set-takeaway', text: 'Tea' }
+    return writesTakeaways(viewer) && !isHidden(event, own) && { type: 'set-takeaway', text: 'Tea' }
   },
   'answer for a topic': (viewer) => {
     const topic = viewer.page.topics.find(({ status, hidden }) => status === 'discussed' && !hidden)
     return (
-      cameAndClosed(viewer, day) &&
-      topic !== undefined && { type: 'add-topic-takeaway', topicId: topic.id, text: 'Tea' }
+      writesTakeaways(viewer) && topic !== undefined && { type: 'add-topic-takeaway', topicId: topic.id, text: 'Tea' }
     )
   },
   'finish a note after closing': (viewer) => {
@@ -75,6 +74,8 @@ function cameAndClosed({ world, user, event }: Viewer, ms: number): boolean {
     Date.now() < Number(event.board?.closedAt) + ms - 60_000
   )
 }
+
+const writesTakeaways = (viewer: Viewer) => cameAndClosed(viewer, day) && !viewer.page.notesWithheld
 
 /** What is offered succeeds. */
 export async function* offered({ world, readings, actor, everything }: Evidence): AsyncIterable<Breach> {

@@ -132,6 +132,7 @@ export const commandRows: Readonly<Record<string, Row>> = {
     cells: `not-joined ${'onlooker '.repeat(4)} 200 200`,
     send: ({ somebody }) => ({ participantIds: [somebody] }),
   },
+  'turn-down': { cells: moderators, send: ({ somebody }) => ({ participantIds: [somebody] }) },
   'remove-participant': { cells: moderators, send: ({ somebody }) => ({ participantId: somebody }) },
   'readmit-participant': { cells: refusing('not-removed'), send: ({ somebody }) => ({ participantId: somebody }) },
   'make-moderator': {

@@ -92,6 +92,11 @@ const TO_A_REUSED_VOTE: Try[] = [
   ...[1, 2, 2].map((pick): Try => ({ type: 'vote', who: 1, pick, passes: 1_000 })),
 ]
 const TO_A_PAUSE: Try[] = [...TO_A_TOPIC, { type: 'pause-timebox', who: 0, pick: 0, passes: 20_000 }]
+const TO_A_TURNED_DOWN_NAME: Try[] = [
+  ...[2, 4, 5].map((pick): Try => ({ type: 'attend', who: 0, pick, passes: 1_000 })),
+  { type: 'turn-down', who: 0, pick: 4, passes: 1_000 },
+  { type: 'let-in', who: 1, pick: 1, passes: 1_000 },
+]
 
 /** Three tables, of which the second and third are discussing. */
 const TO_TABLES: Try[] = [
@@ -150,6 +155,7 @@ export const historyOf = (types: readonly CommandDraft['type'][]): fc.Arbitrary<
           TO_A_HELD_OUTCOME,
           TO_MOVED_VOTES,
           TO_A_PAUSE,
+          TO_A_TURNED_DOWN_NAME,
           TO_THE_END,
           TO_A_DROP,
           TO_A_CLOSING_ROUND,

@@ -229,6 +229,13 @@ function chosenFor(
     case 'arrive':
       return { type, id, participantId, arrival: { belongs: pick % 2 === 0, letIn: pick % 3 === 0 } }
     case 'let-in':
+      return {
+        type,
+        id,
+        participantIds: [participantId, person((pick + 3) % 8)],
+        ...(pick % 5 === 0 && { evenIfTurnedDown: true as const }),
+      }
+    case 'turn-down':
       return { type, id, participantIds: [participantId, person((pick + 3) % 8)] }
     case 'list':
     case 'close-for-notes':

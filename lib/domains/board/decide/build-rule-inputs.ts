@@ -18,7 +18,7 @@ import { isOnlyActingModerator } from '#domains/board/rules/policy'
 import type { Situation } from '#domains/board/rules/rule-input-types'
 import { votesLeftOf } from '#domains/board/rules/votes'
 
-type Sender = { id: Id; moderator: boolean; byRsvpLink?: boolean }
+type Sender = { id: Id; moderator: boolean; byRsvpLink?: boolean; notesWithheld?: boolean }
 
 export function buildSituationForRuleChecks(board: Board, by: Sender): Situation {
   const me = board.participants.get(by.id)
@@ -41,6 +41,7 @@ export function buildSituationForRuleChecks(board: Board, by: Sender): Situation
     }),
     shown: boardSizeOf(board),
     moderator: by.moderator,
+    notesWithheld: by.notesWithheld === true,
     me: me
       ? {
           id: by.id,

@@ -56,7 +56,7 @@ import {
 } from './discussion.ts'
 import { editLine, editTopic, rewritesLineIn } from './edits.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
-import { letIn, recordArrival } from './let-in.ts'
+import { idsToLetIn, letIn, recordArrival, turnDown } from './let-in.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withModeratorLogEntry } from './moderator-log.ts'
 import { decideMoveVotes } from './move-votes.ts'
 import {
@@ -93,6 +93,7 @@ type ParticipantActor = {
   /** The sender's browser, if they are known only by their seat. */
   seatBrowser?: string | null
   byRsvpLink?: boolean
+  notesWithheld?: boolean
 }
 
 /**
@@ -189,6 +190,8 @@ function checkServerOnlyRules(
       return checkBecomeActingModerator(standIn ?? { going: false, awayMs: null }, board, id, at)
     case 'start-over':
       return checkEventAllowsStartOver(meeting, at)
+    case 'let-in':
+      return idsToLetIn(board, command).length > 0 ? null : 'turned-down'
     case 'remove-participant':
       return isOnlyActingModerator(board, id) && office?.has(command.participantId) ? 'not-for-deputies' : null
     // A hidden name can't be changed. The notes editor needs that name to warn if it appears in the notes.
@@ -386,7 +389,9 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
     }
 
     case 'let-in':
-      return letIn(board, command.participantIds, at)
+      return letIn(board, idsToLetIn(board, command), at)
+    case 'turn-down':
+      return turnDown(board, command.participantIds, at)
     case 'remove-participant':
       return removeParticipant(board, command.participantId, command.words === true, at)
     case 'readmit-participant':

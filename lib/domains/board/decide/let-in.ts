@@ -1,5 +1,7 @@
 import type { BoardEvent } from '#domains/board/model/board-events'
+import type { BoardCommand } from '#domains/board/model/schema'
 import type { Board, Id, Instant } from '#domains/board/model/state'
+import { looksOn } from '#domains/board/rules/policy'
 
 /** What someone arrives with: whether they belong to the room, and whether the room's link or the site lets them in. */
 export type Arrival = { belongs: boolean; letIn: boolean }
@@ -9,6 +11,22 @@ export function letIn(board: Board, participantIds: readonly Id[], at: Instant):
   return [...new Set(participantIds)].flatMap((participantId) => {
     const known = board.participants.get(participantId)
     return known?.removedAt === null && !known.letIn ? [{ type: 'let-in', participantId, at }] : []
+  })
+}
+
+/** Whom a command may let in. Its sender's page may still show a name that was turned down. */
+export function idsToLetIn({ participants }: Board, command: Extract<BoardCommand, { type: 'let-in' }>): Id[] {
+  return command.participantIds.filter((id) => {
+    const known = participants.get(id)
+    return command.evenIfTurnedDown || known?.letIn || !known?.turnedDown
+  })
+}
+
+/** Skips those who no longer wait. */
+export function turnDown(board: Board, participantIds: readonly Id[], at: Instant): BoardEvent[] {
+  return [...new Set(participantIds)].flatMap((participantId) => {
+    const known = board.participants.get(participantId)
+    return known && looksOn(board, known) && !known.turnedDown ? [{ type: 'turned-down', participantId, at }] : []
   })
 }
 

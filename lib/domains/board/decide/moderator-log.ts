@@ -26,7 +26,9 @@ export function withModeratorLogEntry(
 ): BoardEvent[] {
   if (events.length === 0) return events
   const kind = logEntryKindOf(command, board, events.reduce(evolveWithHiddenVotes, board))
-  const act = { kind, by: by || null, target: logEntryTargetOf(command), ...logFieldsOfParking(command, events) }
+  const others = othersAffectedBy(command, events)
+  const affected = { target: logEntryTargetOf(command), ...(others.length > 0 && { others }) }
+  const act = { kind, by: by || null, ...affected, ...logFieldsOfParking(command, events) }
   if (accessTo(command.type).noUndo) return [{ type: 'acted', actId: command.id, ...act, undo: null, at }, ...events]
   // A phase change belongs to no table, even if its first event does (closing the board finishes each table's topic).
   const [first] = events
@@ -51,7 +53,7 @@ export function withUndoableLogEntry(
   return [{ type: 'acted', actId, ...done, undo, at }, ...events]
 }
 
-type LogEntryFields = { id: Id; kind: ActKind; by: Id | null; target: Id | null; table?: number }
+type LogEntryFields = { id: Id; kind: ActKind; by: Id | null; target: Id | null; others?: Id[]; table?: number }
 
 /**
  * Ends the acting moderator's role because a moderator is back, even on a closed board. Refused if the acting moderator
@@ -144,4 +146,10 @@ function logEntryTargetOf(command: Logged): Id | null {
   if ('targetId' in command) return command.targetId
   if ('lineId' in command) return command.lineId
   return null
+}
+
+function othersAffectedBy(command: Logged, events: BoardEvent[]): Id[] {
+  if (command.type === 'merge-topics') return [command.intoId]
+
+  return events.flatMap((event) => (event.type === 'let-in' || event.type === 'turned-down' ? event.participantId : []))
 }

@@ -1,6 +1,7 @@
 import type { BoardEvent } from '#domains/board/model/board-events'
 import { mapValues, withEntry, withFields, withoutEntry } from '#domains/board/model/immutable-maps'
 import {
+  answersOnlookers,
   type Board,
   type Hideable,
   type Id,
@@ -192,10 +193,12 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return {
         ...board,
         deputy: null,
-        participants: mapValues(board.participants, (one) => ({ ...one, ...NOT_ATTENDED, letIn: false })),
+        participants: mapValues(board.participants, (one) => ({ ...one, ...NOT_ATTENDED, ...UNANSWERED })),
       }
     case 'let-in':
       return withParticipant(board, event.participantId, { letIn: true })
+    case 'turned-down':
+      return withParticipant(board, event.participantId, { turnedDown: true })
     case 'belonging-noted':
       return withParticipant(board, event.participantId, { belonged: event.belongs })
     case 'listed':
@@ -293,6 +296,7 @@ function withPlaceholderAuthor(board: Board, { id, proposedAt }: Topic): Board {
 }
 
 const NOT_ATTENDED = { attended: false, attendedEarly: false, rating: null } as const
+const UNANSWERED = { letIn: false, turnedDown: false } as const
 
 const NEW_PARTICIPANT = {
   hasBoardName: false,
@@ -304,7 +308,7 @@ const NEW_PARTICIPANT = {
   moderates: false,
   attended: false,
   attendedEarly: false,
-  letIn: false,
+  ...UNANSWERED,
   belonged: false,
   listed: false,
   done: false,
@@ -356,27 +360,37 @@ function mergeGuestIntoMember(board: Board, guestId: Id, memberId: Id, at: numbe
     removedAt: at,
   })
   const rating = board.participants.get(memberId)?.rating ?? board.participants.get(guestId)?.rating ?? null
-  const either = (field: 'attended' | 'attendedEarly' | 'letIn' | 'listed') =>
+  const either = (field: 'attended' | 'attendedEarly' | 'letIn' | 'turnedDown' | 'listed') =>
     [memberId, guestId].some((id) => board.participants.get(id)?.[field])
   const both = withParticipant(gone, memberId, {
     rating,
     attended: either('attended'),
     attendedEarly: either('attendedEarly'),
     letIn: either('letIn'),
+    turnedDown: either('turnedDown'),
     listed: either('listed'),
   })
   const joined = isFinal && !takesBallot ? withoutSpeakerAndDeputy(both, guestId) : withoutRolesAndVotes(both, guestId)
   const table = board.participants.get(guestId)?.table
   const left = table && memberIsHere ? moveParticipantToTable(joined, memberId, table) : joined
   const voting: Ballots = takesBallot ? transferGuestVotesToMember(left, board, guestId, memberId) : left
+  const acts = replaceIdInAnswers(removeRolesFromUndoData(left.acts, guestId), guestId, memberId)
   const one = {
     ...left,
     ...voting,
     topics: replaceParticipantId(left.topics, ['authorId', 'introducerId'], guestId, memberId),
     lines: replaceParticipantId(left.lines, ['authorId', 'ownerId'], guestId, memberId),
-    acts: moveGuestVotesInUndoData(removeRolesFromUndoData(left.acts, guestId), guestId, takesBallot ? memberId : null),
+    acts: moveGuestVotesInUndoData(acts, guestId, takesBallot ? memberId : null),
   }
   return isFinal ? one : { ...one, ballots: withoutSelfVotes(one, memberId) }
+}
+
+/** A merged guest loses their name, and the log must still say who let whom in. */
+function replaceIdInAnswers(acts: Board['acts'], from: Id, to: Id): Board['acts'] {
+  const replaced = (id: Id) => (id === from ? to : id)
+  return mapValues(acts, (act) =>
+    answersOnlookers(act) ? { ...act, by: act.by && replaced(act.by), others: act.others.map(replaced) } : act,
+  )
 }
 
 function replaceParticipantId<T>(

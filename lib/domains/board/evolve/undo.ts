@@ -146,7 +146,7 @@ const fromJsonValue = (field: string, value: unknown) => (field === 'thumbs' ? n
 
 /** Appends an entry to the moderator log, and drops the entries and undo data that exceed its limits. */
 export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 'acted' }>): Board {
-  const { actId: id, kind, by, target, table = null, undo, at: when } = event
+  const { actId: id, kind, by, target, others = [], table = null, undo, at: when } = event
   const position = ([...board.acts.values()].at(-1)?.position ?? 0) + 1
   const acts = new Map(board.acts).set(id, {
     id,
@@ -155,6 +155,7 @@ export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 
     by,
     at: when,
     target,
+    others,
     table,
     undone: false,
     undoneBy: null,

@@ -20,7 +20,8 @@ type PlainEvent =
   | { type: 'guest-merged'; guestId: Id; participantId: Id }
   | { type: 'votes-moved'; guestId: Id; participantId: Id }
   | { type: 'guest-renamed'; participantId: Id; name: string }
-  | { type: 'attended' | 'attended-early' | 'attendance-taken-back' | 'listed' | 'let-in'; participantId: Id }
+  | { type: 'attended' | 'attended-early' | 'attendance-taken-back' | 'listed'; participantId: Id }
+  | { type: 'let-in' | 'turned-down'; participantId: Id }
   | { type: 'belonging-noted'; participantId: Id; belongs: boolean }
   /** Updates `Participant.writtenIn`. Without a browser, it removes the keys. */
   | { type: 'written-in'; participantId: Id; keys: readonly string[]; browser?: string | null }
@@ -105,6 +106,7 @@ type TopicProposed = {
   /** The votes that an imported topic had. */
   interest?: number
 }
+type Affected = { target: Id | null; others?: readonly Id[]; table?: number }
 type LineContent = { kind: LineKind; text: string; ownerId?: Id | null; due?: string | null }
 
 /**
@@ -114,7 +116,7 @@ type LineContent = { kind: LineKind; text: string; ownerId?: Id | null; due?: st
  * logs lack `whole` and `by`.
  */
 type ModeratorLogEvent =
-  | { type: 'acted'; actId: Id; kind: string; by: Id | null; target: Id | null; table?: number; undo: UndoData | null }
+  | ({ type: 'acted'; actId: Id; kind: string; by: Id | null; undo: UndoData | null } & Affected)
   | { type: 'undone'; actId: Id; by?: Id | null; endsAt?: Instant; whole?: true }
 
 /** One change to a board, including names and texts. Its time `at` is never before the previous event's. */

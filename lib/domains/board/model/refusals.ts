@@ -14,6 +14,10 @@ export const refusalMessages = perLanguage(
       'removed-from-board': ['forbidden', t('A moderator removed you from this board. You can still follow along.')],
       'did-not-take-part': ['forbidden', t('This event is over. Only people who took part can do that.')],
       onlooker: ['forbidden', t('Only people who can read this board’s notes can do that.')],
+      'turned-down': [
+        'conflict',
+        t('This person was turned down. A moderator can let them in from the list of people.'),
+      ],
       'board-locked': [
         'forbidden',
         t('The moderator locked this board, so no one new can join. You can still follow along.'),
@@ -120,6 +124,7 @@ export const refusalMessages = perLanguage(
       'no-such-vote': ['conflict', t('You have no vote on this topic to take back.')],
 
       'no-such-table': ['not-found', t('There’s no table with that number anymore. Choose another one.')],
+      'tables-rejoined': ['forbidden', t('The tables are back together, so this didn’t count.')],
       'no-table-yet': ['forbidden', t('Choose your table first.')],
       'other-table': ['forbidden', t('That was for another table, so it didn’t count.')],
       'sits-elsewhere': ['conflict', t('They’re at another table now.')],

@@ -91,6 +91,7 @@ export const participantBody = z.strictObject({
 })
 
 const topicRef = { id, topicId: id }
+const onlookerRefs = { id, participantIds: z.array(id).min(1).max(MAX_LET_IN) }
 const personRef = { id, participantId: id }
 const assigned = {
   ownerId: id.nullable().exactOptional().describe('Only for actions: the participant who does it.'),
@@ -321,8 +322,18 @@ export const boardCommand = z.discriminatedUnion(
     z.strictObject({ id, lineId: id, type: z.literal('remove-line') }),
 
     z
-      .strictObject({ id, type: z.literal('let-in'), participantIds: z.array(id).min(1).max(MAX_LET_IN) })
+      .strictObject({
+        ...onlookerRefs,
+        type: z.literal('let-in'),
+        evenIfTurnedDown: z
+          .literal(true)
+          .exactOptional()
+          .describe('For moderators. Otherwise such people are skipped.'),
+      })
       .describe('Lets onlookers read private notes. Anyone who reads them can send it. It has no `undo`.'),
+    z
+      .strictObject({ ...onlookerRefs, type: z.literal('turn-down') })
+      .describe('Ends the `waits` of onlookers, who stay on the board. It has no `undo`.'),
     z.strictObject({
       ...personRef,
       type: z.literal('remove-participant'),

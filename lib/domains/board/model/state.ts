@@ -151,6 +151,8 @@ export type Participant = {
   attendedEarly: boolean
   /** They came by the room's link, or a reader let them in. This lasts, unlike a seat or a role. */
   letIn: boolean
+  /** A moderator took them off the list of those who wait. It takes no right to the notes away. */
+  turnedDown: boolean
   /** They had a seat, a check-in or a role when they last joined. It only keeps them off the list of those who wait. */
   belonged: boolean
   /**
@@ -227,6 +229,8 @@ export type Act = {
   by: Id | null
   at: Instant
   target: Id | null
+  /** The participants who were let in or turned down, or the topic that `target` was merged into. */
+  others: readonly Id[]
   /** The table of people that the action affected; null if it affected the whole board. */
   table: number | null
   undone: boolean
@@ -234,6 +238,9 @@ export type Act = {
   undoneBy: Id | null
   undo: UndoData | null
 }
+
+/** Whether a log entry answers people who waited to read the notes. */
+export const answersOnlookers = ({ kind }: { kind: string }): boolean => kind === 'let-in' || kind === 'turn-down'
 
 /** The data for undo: the fields that an action changed, with their old and new values. Contains no texts. */
 export type UndoData = readonly { path: readonly string[]; from: unknown; to: unknown }[]

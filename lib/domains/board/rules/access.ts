@@ -80,7 +80,7 @@ const ACCESS = {
   'lock-board': { by: 'moderators', logged: true },
   'unlock-board': { by: 'moderators', logged: true },
   'take-over': { by: 'participants', logged: true },
-  'renew-code': { by: 'moderators', logged: true },
+  'renew-code': { by: 'moderators', logged: true, closed: true },
   // Closing can be undone too.
   undo: { by: 'table', closed: true, locksEvent: true },
 
@@ -107,10 +107,11 @@ const ACCESS = {
   'edit-line': { by: 'participants', locksEvent: true },
   'remove-line': { by: 'participants', closed: true, resting: true, locksEvent: true },
 
-  // Only for those who read private notes: write/command-batch.ts checks that.
+  // Only for those who read private notes: onlookers.ts checks that.
   'let-in': { by: 'participants', logged: true, closed: true, noUndo: 'skip' },
-  'remove-participant': { by: 'moderators', logged: true },
-  'readmit-participant': { by: 'moderators', logged: true },
+  'turn-down': { by: 'moderators', logged: true, closed: true, noUndo: 'skip' },
+  'remove-participant': { by: 'moderators', logged: true, closed: true },
+  'readmit-participant': { by: 'moderators', logged: true, closed: true },
   'make-moderator': { by: 'moderators', logged: true },
   'end-moderator': { by: 'moderators', logged: true },
   hide: { by: 'moderators', logged: true, anytime: true, canceled: true },

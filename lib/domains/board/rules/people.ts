@@ -21,8 +21,13 @@ export function checkCallOnSpeaker(
 }
 
 /** Some of those whom the sender saw may have left since. */
-export function checkLetIn(situation: Situation, ids: readonly Id[]): RefusalCode | null {
-  return ids.some((id) => situation.person(id)) ? null : 'no-such-participant'
+export function checkLetInOrTurnDown(
+  situation: Situation,
+  command: CommandOf<'let-in' | 'turn-down'>,
+): RefusalCode | null {
+  if ('evenIfTurnedDown' in command && !situation.me?.moderator) return 'not-moderator'
+
+  return command.participantIds.some((id) => situation.person(id)) ? null : 'no-such-participant'
 }
 
 export function checkRemoveParticipant(situation: Situation, id: Id): RefusalCode | null {

@@ -22,6 +22,8 @@ export type Situation = {
   tables: readonly TableFacts[]
   shown: BoardSize
   moderator: boolean
+  /** The sender may not read the board's notes. */
+  notesWithheld: boolean
   me: SenderFacts | null
   /** The last entry of the moderator log, if it can be undone. */
   lastAct: Id | null

@@ -18,9 +18,10 @@ import {
 } from './after-meeting.ts'
 import { isKeptForNotes, isUntouched } from './going-back.ts'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
+import { checkWritesNote } from './onlookers.ts'
 import {
   checkCallOnSpeaker,
-  checkLetIn,
+  checkLetInOrTurnDown,
   checkMakeModerator,
   checkRaiseOrLowerHand,
   checkRemoveParticipant,
@@ -45,6 +46,7 @@ export function refusalOfCommand(situation: Situation, command: BoardCommand, no
   const code =
     checkAccess(situation, command.type) ??
     checkNotFromRehearsal(situation, command) ??
+    checkWritesNote(situation, command) ??
     checkCommandRule(situation, command, now)
   if (code === 'topic-elsewhere' && command.type === 'start-topic')
     return fail(
@@ -170,7 +172,8 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
       return checkRemoveLine(situation, command, now)
 
     case 'let-in':
-      return checkLetIn(situation, command.participantIds)
+    case 'turn-down':
+      return checkLetInOrTurnDown(situation, command)
     case 'remove-participant':
       return checkRemoveParticipant(situation, command.participantId)
     case 'readmit-participant':

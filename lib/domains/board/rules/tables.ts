@@ -1,6 +1,7 @@
 import type { RefusalCode } from '#domains/board/model/refusals'
 import type { Id } from '#domains/board/model/state'
 import type { Situation } from './rule-input-types.ts'
+import { actsSinceStartOver } from './start-over.ts'
 
 /** The number of the table that is discussing this topic, or 0. */
 export function findTableDiscussingTopic({ tables }: Situation, topicId: Id): number {
@@ -10,7 +11,10 @@ export function findTableDiscussingTopic({ tables }: Situation, topicId: Id): nu
 /** Moderators may control every table. In a split room, other participants may control only their own table. */
 export function checkControlsTable(situation: Situation, table: number): RefusalCode | null {
   if (situation.me?.moderator) return null
-  return situation.tables.length === 1 ? 'not-moderator' : checkSitsAtTable(situation, table)
+  if (situation.tables.length > 1) return checkSitsAtTable(situation, table)
+
+  const wasSplit = actsSinceStartOver(situation.progress().acts).some(({ kind }) => kind === 'set-tables')
+  return wasSplit ? 'tables-rejoined' : 'not-moderator'
 }
 
 /** Refuses a sender who doesn't sit at this table. In a room that isn't split, everyone sits at table 1. */

@@ -1,4 +1,4 @@
-import { type Act, type Board, votesAreHidden } from '#domains/board/model/state'
+import { type Act, answersOnlookers, type Board, votesAreHidden } from '#domains/board/model/state'
 import type { ViewKind } from '#domains/board/rules/policy'
 import type { ActView } from './schemas.ts'
 
@@ -9,11 +9,13 @@ const targetsPerson = (kind: string) =>
 
 /**
  * The moderator log for one kind of viewer. Everyone sees what was done, but the public does not see by or to whom.
+ * Only moderators see who was let in or turned down, and by whom.
  * While votes are hidden, only moderators see which topics got paper votes.
  * After the meeting, entries about one table don't say who acted, since that would reveal where the person sat.
  */
 export function viewModeratorLog(board: Board, kind: ViewKind, over: boolean): ActView[] {
-  const showsName = ({ table }: Act) => kind !== 'public' && !(over && table !== null)
+  const namesNoOne = (act: Act) => kind !== 'moderator' && answersOnlookers(act)
+  const showsName = (act: Act) => kind !== 'public' && !namesNoOne(act) && !(over && act.table !== null)
   const hidesTarget = (act: string) =>
     (kind === 'public' && targetsPerson(act)) ||
     (kind !== 'moderator' && act === 'set-paper-votes' && votesAreHidden(board))
@@ -22,6 +24,7 @@ export function viewModeratorLog(board: Board, kind: ViewKind, over: boolean): A
     kind: act.kind,
     by: showsName(act) ? act.by : null,
     target: hidesTarget(act.kind) ? null : act.target,
+    ...(act.others.length > 0 && !namesNoOne(act) && { others: [...act.others] }),
     at: act.at,
     ...(act.table !== null && { table: act.table }),
     ...(act.undone && { undone: true as const }),

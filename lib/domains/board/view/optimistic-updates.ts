@@ -88,6 +88,7 @@ function buildSituationFromView({ view, me }: ClientState): Situation {
       text: view.counts.text,
     },
     moderator: me?.moderator === true,
+    notesWithheld: view.notesWithheld,
     me: me && {
       ...me,
       table: viewerTableOf({ view, me }),
@@ -258,7 +259,6 @@ function withoutOwnVote(view: BoardView, me: Me, topicId: Id): { view: BoardView
 function withTakeaway(view: BoardView, me: Me, command: { id: Id; text: string }): ClientState {
   const takeaway = { id: me.takeaway?.id ?? command.id, text: command.text }
   const next = { ...me, takeaway, linesLeft: me.linesLeft - (me.takeaway ? 0 : 1) }
-  if (view.notesWithheld) return { me: next, view }
 
   const shown = { ...takeaway, ...(!view.settings.chathamHouse && { authorId: me.id }), pending: true as const }
   const { closing = [] } = view

@@ -7,7 +7,7 @@ import {
   type Topic,
 } from '#domains/board/model/state'
 import { tableNumberOf } from '#domains/board/model/tables'
-import { seesNotes, type ViewKind, waitsToBeLetIn } from '#domains/board/rules/policy'
+import { looksOn, seesNotes, type ViewKind } from '#domains/board/rules/policy'
 import { siteLanguage } from '#lib/language'
 import { byName } from '#lib/text/unicode'
 import { maskIfHidden } from './hidden-texts.ts'
@@ -42,13 +42,16 @@ export function viewPeople(board: Board, kind: ViewKind, seated: boolean): Peopl
   return views[key]
 }
 
-/** Only those who can let people in learn who waits. */
+/** Only those who can let people in learn who waits, and only moderators who was turned down. */
 function withWaitingMarked(shown: People, board: Board, kind: ViewKind): People {
   if (!seesNotes(board, kind)) return shown
 
   const people = shown.people.map((person): PersonView => {
     const participant = board.participants.get(person.id)
-    return participant && waitsToBeLetIn(board, participant) ? { ...person, waits: true } : person
+    if (!participant || !looksOn(board, participant)) return person
+    if (!participant.turnedDown) return { ...person, waits: true }
+
+    return kind === 'moderator' ? { ...person, turnedDown: true } : person
   })
   return { ...shown, people }
 }

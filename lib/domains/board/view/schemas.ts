@@ -131,6 +131,7 @@ const person = z.strictObject({
   guest: z.boolean().describe('True only for those who joined with neither a seat nor a session.'),
   moderates: flag,
   waits: flag.describe('They take part, but can’t read the private notes. Only for those who can. See `let-in`.'),
+  turnedDown: flag.describe('In place of `waits`, after `turn-down`. Only for moderators.'),
   hand: count.exactOptional().describe('Their place in the speaking queue of their table, from 1.'),
   table: count.exactOptional().describe('The table that they chose. Missing on a closed board.'),
   hidden: flag,
@@ -144,6 +145,10 @@ const act = z.strictObject({
     .nullable()
     .describe('The participant who did it. Null if a vote or the site did, or if this viewer may not know.'),
   target: id.nullable().describe('The topic, note or participant that it affected, if this viewer may know.'),
+  others: z
+    .array(id)
+    .exactOptional()
+    .describe('The topic that `target` was merged into. For moderators, also who was let in or turned down.'),
   at: instant,
   table: count.exactOptional().describe('In a split room: the table that it affected.'),
   undone: flag,

@@ -19,14 +19,8 @@ import {
 import { accessTo } from '#domains/board/rules/access'
 import type { Sources } from '#domains/board/rules/carry-over'
 import { type MeetingTimes, meetingHasOpened, type Occasion, occasionOf } from '#domains/board/rules/meeting-time'
-import {
-  type Attendee,
-  isOfTheRoom,
-  isPrivate,
-  moderatesThisBoard,
-  readsPrivateNotes,
-  tookPart,
-} from '#domains/board/rules/policy'
+import { areNotesWithheld, opensNotesToOnlooker } from '#domains/board/rules/onlookers'
+import { isOfTheRoom, isPrivate, moderatesThisBoard, tookPart } from '#domains/board/rules/policy'
 import { isResting } from '#domains/board/rules/resting'
 import type { Identity } from '#domains/board/store/identities'
 import type { AcceptedCommand, Answer, StoredBoard } from '#domains/board/store/read'
@@ -182,10 +176,12 @@ export class CommandBatch {
     const attends = !access.noAttendance && senderKeyOf(claim) !== null
     // Only the first command brings it. A later change to the list of those who wait could reveal an anonymous author.
     const arrival = attends && !me?.attended ? this.#arrivalOf(who) : null
+    const sender = { ...attendeeOf(who, me), moderator }
+    const notesWithheld = areNotesWithheld(this.#board, sender, attends && this.#occasion() !== null)
     const by = (id: Id | null) =>
       isAnonymous && !this.before.participants.has(id ?? '')
         ? refuse('join-first')
-        : this.#decide(command, { ...actorFacts, id: id ?? '' }, hash, id, { attends, arrival })
+        : this.#decide(command, { ...actorFacts, notesWithheld, id: id ?? '' }, hash, id, { attends, arrival })
 
     // Moderators can hide and remove texts without joining the board.
     const done = me || bypassesChecks ? by(me?.id ?? null) : this.#withAutoJoin(who as Identity, by)
@@ -207,15 +203,7 @@ export class CommandBatch {
 
     const attendee = attendeeOf(who, me)
     if (this.#requiresAttendance(command) && !tookPart(attendee)) return refuse('did-not-take-part')
-    return this.#opensNotesToOnlooker(command, attendee) ? refuse('onlooker') : null
-  }
-
-  /** A moderator also reads hidden notes, and restores removed ones, so any note bars an onlooker from taking over. */
-  #opensNotesToOnlooker({ type }: BoardCommand, attendee: Attendee): boolean {
-    if (type === 'let-in') return !readsPrivateNotes(attendee)
-
-    const { settings, lines } = this.#board
-    return type === 'take-over' && settings.notesHidden && lines.size > 0 && !isOfTheRoom(attendee)
+    return opensNotesToOnlooker(this.#board, command, attendee) ? refuse('onlooker') : null
   }
 
   /** Someone who was made a moderator of this board counts as appointed. An acting moderator doesn't. */

@@ -81,6 +81,26 @@ describe('someone who only types a name', () => {
     expect(await countAttendance(db(), id)).toBe(2)
   })
 
+  it('writes no note or takeaway, and can still remove an earlier note', async () => {
+    const { id, host, topicId, send, see } = await aLiveMeeting({ hasNote: false })
+    const x = await aGuest(id, 'x')
+    const note = { kind: 'note', text: 'Mine' } as const
+    await send({ type: 'change-settings', settings: { notesHidden: false } })
+    expect(await send({ type: 'add-line', topicId, ...note }, x)).toBe('accepted')
+    const lineId = (await see(host)).lines[0]?.id ?? ''
+
+    await send({ type: 'change-settings', settings: { notesHidden: true } })
+    expect(await send({ type: 'add-line', topicId, ...note }, x)).toBe('onlooker')
+    expect(await send({ type: 'edit-line', lineId, ...note }, x)).toBe('onlooker')
+
+    await send({ type: 'set-phase', phase: 'discussing' })
+    await send({ type: 'start-topic', topicId })
+    await send({ type: 'set-phase', phase: 'closed' })
+    expect(await send({ type: 'set-takeaway', text: 'Mine' }, x)).toBe('onlooker')
+    expect(await send({ type: 'add-topic-takeaway', topicId, text: 'Mine' }, x)).toBe('onlooker')
+    expect(await send({ type: 'remove-line', lineId }, x)).toBe('accepted')
+  })
+
   it('takes over only while the board has no notes, hidden ones included', async () => {
     const { id, topicId, host, code, send, see, scan } = await aLiveMeeting()
     const x = await aGuest(id, 'x')
@@ -132,6 +152,15 @@ describe('a member who takes part', () => {
 
     expect(await Promise.all(all.map(({ claim }) => reads(claim)))).toEqual([true, true, false, false])
     expect(await waiting()).toEqual(['Wes', 'Val'])
+  })
+
+  it('may begin with a note if they have a seat', async () => {
+    const { topicId, seat, send } = await aLiveMeeting()
+    const [seated, unseated] = [await aMember('Sam'), await aMember('Una')]
+    await seat(seated.personId)
+
+    const note = { type: 'add-line', topicId, kind: 'note', text: 'First' } as const
+    expect([await send(note, seated.claim), await send(note, unseated.claim)]).toEqual(['accepted', 'onlooker'])
   })
 
   it('gains and loses the notes with a seat or a role, also on an open stream', async () => {
@@ -280,6 +309,36 @@ describe('letting in', () => {
     expect([await reads(removed), await reads({ ...mia.claim, guest })]).toEqual([false, true])
     expect(await send({ type: 'let-in', participantIds: [idOf(removed)] }, removed)).toBe('onlooker')
   })
+})
+
+it('stores that a name was turned down, whoever asks and however often its person joins', async () => {
+  const { id, host, send, see, reads, waiting } = await aLiveMeeting()
+  const x = await aGuest(id, 'x')
+  await send({ type: 'turn-down', participantIds: [idOf(x)] })
+  accepted(await joinBoard(x, id, { id: newId(), name: 'x', again: true }, null))
+
+  expect([await waiting(), await reads(x)]).toEqual([[], false])
+  expect((await see(host)).acts).toMatchObject([{ kind: 'turn-down', others: [idOf(x)] }])
+  expect(JSON.stringify([(await see(x)).acts, await see(stranger)])).not.toContain(idOf(x))
+})
+
+it('takes the notes and the code from someone who is removed after closing, until that is undone', async () => {
+  const { id, host, code, send, see, scan, reads } = await aLiveMeeting()
+  const [wrong, x] = [await scan(code), await aGuest(id, 'x')]
+  await send({ type: 'set-phase', phase: 'closed' })
+  const open = await watch(wrong, id)
+  const remove = { type: 'remove-participant', participantId: idOf(wrong) } as const
+
+  expect([await send(remove), await reads(wrong)]).toEqual(['accepted', false])
+  await open.until(({ event }) => event === 'bye')
+  open.close()
+  expect(await send({ type: 'undo', actId: (await see(host)).undoable ?? '' })).toBe('accepted')
+  expect(await reads(wrong)).toBe(true)
+
+  await send(remove)
+  expect(await send({ type: 'renew-code' })).toBe('accepted')
+  expect([await reads(await scan(code, x)), (await see(wrong)).me?.code]).toEqual([false, undefined])
+  expect([await send({ ...remove, type: 'readmit-participant' }), await reads(wrong)]).toEqual(['accepted', true])
 })
 
 it('keeps the members who read a past meeting’s notes through an export, and its count', async () => {

@@ -222,6 +222,7 @@ describe('after the board is closed', () => {
     accepted(await run(olga.claim, event.id, { type: 'set-phase', phase: 'voting' }))
     for (const claim of [gia.claim, guest]) accepted(await run(claim, event.id, { type: 'vote', topicId }))
     await close()
+    accepted(await run(olga.claim, event.id, { type: 'let-in', participantIds: [guest.guest ?? ''] }))
     accepted(await run(guest, event.id, { type: 'set-takeaway', text: 'Ask early' }))
     const both = { ...gia.claim, guest: guest.guest }
     accepted(await joinBoard(both, event.id, { id: newId(), name: 'Gia', merge: true }, null))

@@ -43,8 +43,8 @@ function retold(steps: readonly Step[], shift: number): { told: Board; other: Bo
 function withOwnUndo(board: Board, events: BoardEvent[]): BoardEvent[] {
   const [first, ...rest] = events
   if (first?.type !== 'acted' || !first.undo) return events
-  const { actId: id, kind, by, target, at } = first
-  return withUndoableLogEntry(board, { id, kind: kind as ActKind, by, target }, rest, at)
+  const { actId: id, kind, by, target, others = [], at } = first
+  return withUndoableLogEntry(board, { id, kind: kind as ActKind, by, target, others: [...others] }, rest, at)
 }
 
 describe('hidden votes', () => {

@@ -237,6 +237,20 @@ describe('after any history', () => {
     })
   })
 
+  it('someone who was turned down stays so, and only the room’s link or a moderator who says so lets them in', async () => {
+    let seen = 0
+    await always(({ before, after, command, by }) => {
+      if (['clear-attendance', 'arrive', 'claim-guest'].includes(command.type)) return
+      const overrules = 'evenIfTurnedDown' in command && 'moderator' in by && by.moderator
+      for (const { id, turnedDown, letIn } of before.participants.values()) {
+        if (!turnedDown || overrules) continue
+        expect(after.participants.get(id)).toMatchObject({ turnedDown, letIn })
+        seen += 1
+      }
+    })
+    expect(seen).toBeGreaterThan(0)
+  })
+
   it('versions have no gaps, a refusal changes nothing, and time never runs backwards', async () => {
     await always(({ before, after, events }) => {
       expect(after.version).toBe(before.version + (events ? 1 : 0))
@@ -248,17 +262,21 @@ describe('after any history', () => {
     })
   })
 
-  it('a closed board changes only in ratings, late notes, takeaways, privacy, names, hidden words, topics to carry over, its deputy, who joins or is let in, and by undo or reopening', async () => {
+  it('a closed board changes only in ratings, late notes, takeaways, privacy, names, hidden words, topics to carry over, its deputy, its code, who joins, is let in, turned down or removed, and by undo or reopening', async () => {
     const resultOf = (board: Board) => new Map([...countVotes(board)].map(([id, { all }]) => [id, all]))
     const bare = (board: Board, answerId: string | null = null) => ({
       ...board,
-      ...{ version: 0, lastAt: 0, acts: 0, deputy: null },
+      ...{ version: 0, lastAt: 0, acts: 0, deputy: null, codeNumber: 0 },
       settings: { ...board.settings, notesHidden: null, chathamHouse: null },
       ...{ topics: shown(board.topics), participants: shown(board.participants) },
       lines: shown(new Map([...board.lines].filter(([id, { topicId }]) => topicId !== null && id !== answerId))),
     })
     await always(({ before, after, command, by }) => {
-      if (before.stage !== 'closed' || ['forget', 'undo', 'reopen', 'start-over'].includes(command.type)) return
+      if (
+        before.stage !== 'closed' ||
+        ['forget', 'remove-participant', 'undo', 'reopen', 'start-over'].includes(command.type)
+      )
+        return
       const aboutPeople = [
         'rename',
         'change-name',
@@ -266,6 +284,8 @@ describe('after any history', () => {
         'list',
         'arrive',
         'let-in',
+        'turn-down',
+        'readmit-participant',
         'claim-guest',
         'clear-attendance',
         'note-cancellation',
@@ -399,6 +419,7 @@ const FOR_THE_SERVER = new Set([
   'moderator-is-here',
   'not-running',
   'name-hidden',
+  'turned-down',
 ])
 
 /** Commands whose result a browser shows before the server has answered. */

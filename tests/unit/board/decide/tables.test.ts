@@ -259,7 +259,9 @@ describe('a guest', () => {
   it('runs nothing without a table, or when there is only one', () => {
     const late = act(ready(), site, { type: 'join', participantId: 'ed', personId: null, name: 'Ed' })
     expect(answer(late, by('ed'), start('tea', 1))).toBe('no-table-yet')
-    expect(answer(act(ready(), mo, tables(1)), ana, start('tea', 1))).toBe('not-moderator')
+    expect(answer(act(ready(), mo, tables(1)), ana, start('tea', 1))).toBe('tables-rejoined')
+    expect(answer(act(ready(), mo, tables(1)), ana, finish('tea'))).toBe('tables-rejoined')
+    expect(answer(withTopics(), ana, start('tea', 1))).toBe('not-moderator')
     expect(answer(withTopics(), ana, sit(1))).toBe('no-such-table')
   })
 

@@ -4,7 +4,7 @@ import { logEntryText } from '#components/board/dialogs/moderator-log-texts.ts'
 import { buildBoardLookupMaps } from '#components/board/live/board-lookup-maps.ts'
 import type { BoardView } from '#domains/board/view/view'
 import { viewBoard } from '#domains/board/view/view'
-import { act, by, discussingTea } from '#tests/unit/board/boards'
+import { act, by, discussingTea, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
 
 const spoken = (shown: BoardView, meId?: string) =>
@@ -49,6 +49,13 @@ it('names topics and people only if this viewer may see them', () => {
     'A moderator started “Tea”',
     'A moderator removed someone from the board',
   ])
+})
+
+it('names both topics of a merge, also after they were separated', () => {
+  const merged = act(withTopics(), by('mo'), { type: 'merge-topics', topicId: 'tea', intoId: 'naps' })
+  const apart = act(merged, by('mo'), { type: 'unmerge-topic', topicId: 'tea' })
+  for (const board of [merged, apart])
+    expect(spoken(viewBoard(board, 'moderator'), 'mo')[0]).toBe('You merged “Tea” with “Naps”')
 })
 
 it('uses the same verbs for “you” as for a name', () => {
