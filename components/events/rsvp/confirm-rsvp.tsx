@@ -13,12 +13,12 @@ import type { Draft } from '#lib/http/form-drafts'
 import { t } from '#lib/translation/t'
 import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
 import { KnownEmailNotice, RsvpForSecondPersonForm } from './known-email-notice.tsx'
-import { UnpostableTopic } from './open-topic.tsx'
 import { PlusOnesField, plusOnesLabel } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fields.tsx'
 import { ShowNameFields } from './show-name-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
+import { UnpostableTopic } from './unposted-topic.tsx'
 
 function confirmButtonHintOf(event: EventPageView, mode: string | null, plusOnes: number): string {
   if (event.approves) return t('Confirm to finish. We’ll email you once an organizer has approved your RSVP.')
@@ -151,7 +151,7 @@ function ConfirmForm(props: ConfirmFormProps): ReactNode {
         ))}
       </ul>
       <StickyButtons>
-        {isUnpostable ? <UnpostableTopic scope="open" title={link.topic} link={link} board={board} /> : null}
+        {isUnpostable ? <UnpostableTopic scope="unposted" title={link.topic} link={link} board={board} /> : null}
         <ChangeDetails link={link} draft={draft} board={board} open={asksAboutTopic} />
         <SavedPlusOnesField link={link} draft={draft} />
         {isNew && link.mayActForGuest && link.known?.otherName ? (

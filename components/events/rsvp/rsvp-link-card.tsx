@@ -37,7 +37,6 @@ import { ConfirmRsvpPage } from './confirm-rsvp.tsx'
 import { Deadline } from './deadline.tsx'
 import { InPersonOrOnlineSwitch } from './in-person-or-online-switch.tsx'
 import { JoinOnlineInstead } from './join-online-instead.tsx'
-import { OpenTopics } from './open-topic.tsx'
 import { PartySeats } from './party-seats.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
@@ -48,6 +47,7 @@ import { SentTopicNote } from './sent-topic-note.tsx'
 import { ShareEventPrompt } from './share-event-prompt.tsx'
 import { ShowNameFields } from './show-name-fields.tsx'
 import { StillComingPrompt } from './still-coming.tsx'
+import { UnpostedTopics } from './unposted-topic.tsx'
 
 /** `address` is the content of the QR code, which is `folded` until the community uses check-in. */
 type Ticket = { address: string; folded: boolean }
@@ -149,9 +149,9 @@ function NameAndTopicForm({ token, link, draft, board }: RsvpLinkCardProps): Rea
 function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   const { token, link, done, join, ticket } = props
   const { event } = link
-  const sentTopic = link.openTopics.includes(props.sentTopic?.title ?? '') ? null : props.sentTopic
+  const sentTopic = link.unpostedTopics.includes(props.sentTopic?.title ?? '') ? null : props.sentTopic
   const otherHeldTopics = [...new Set(link.heldTopics)].filter((title) => title !== sentTopic?.title)
-  const hasOpenTopics = link.openTopics.length > 0
+  const hasUnpostedTopics = link.unpostedTopics.length > 0
   const hasOffer = Boolean(event.mine?.offeredUntil) || waitsForFreeSeats(event)
 
   // Don't ask "Still coming?" right after the guest confirmed or changed something, or shortly before the start.
@@ -202,16 +202,16 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
           {heldTopicText(title)}
         </p>
       ))}
-      <OpenTopics {...props} />
+      <UnpostedTopics {...props} />
       {link.state === 'to-approve' || join ? null : (
         <BoardLink
           slug={event.slug}
           board={props.board}
           path={link.boardPath}
-          hasTopicField={hasOpenTopics}
+          hasTopicField={hasUnpostedTopics}
           wide
           // Use the secondary style if there is already a primary button.
-          {...((asksStillComing || hasOffer || callIsMain || hasOpenTopics) && { variant: 'secondary' })}
+          {...((asksStillComing || hasOffer || callIsMain || hasUnpostedTopics) && { variant: 'secondary' })}
         />
       )}
       {join ? null : joinOnline}

@@ -10,13 +10,13 @@ import { fewerEmailsPlans } from '#tests/season/plan-fewer-emails'
 import { invitationTopicPlans } from '#tests/season/plan-invitation-topic'
 import { joinOnlinePlans } from '#tests/season/plan-join-online'
 import { nextMonthPlans } from '#tests/season/plan-next-month'
-import { openTopicPlans } from '#tests/season/plan-open-topic'
 import { postponedPlans } from '#tests/season/plan-postponed'
 import { privateTextPlans } from '#tests/season/plan-private-text'
 import { roomPlans } from '#tests/season/plan-room'
 import { rsvpCodePlans } from '#tests/season/plan-rsvp-code'
 import { seriesEndPlans } from '#tests/season/plan-series-end'
 import { sharedNotesPlans } from '#tests/season/plan-shared-notes'
+import { unpostedTopicPlans } from '#tests/season/plan-unposted-topic'
 import { zoneRulePlans } from '#tests/season/plan-zone-rules'
 import { playFixedSeason, playSeason, type Report } from '#tests/season/season'
 import { userStepKinds } from '#tests/season/step'
@@ -74,7 +74,7 @@ it('seats one guest and waitlists another by their codes, in a fixed season', as
 
 it('keeps a topic that came under another name until it is posted, in a fixed season', async () => {
   await openSeasonDatabase()
-  const { world, error } = await playFixedSeason(openTopicPlans)
+  const { world, error } = await playFixedSeason(unpostedTopicPlans)
   expect(error, `${world.history.join('\n')}\n`).toBeNull()
 
   expect(await db().topic.count()).toBe(2)

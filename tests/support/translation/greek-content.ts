@@ -22,7 +22,7 @@ const contentColumns = {
   Report: 'what place note',
   Resource: 'title otherNames author line tags',
   Rsvp: 'heldTopics answers doorName importedFrom comment',
-  RsvpRequest: 'name topic openTopic answers',
+  RsvpRequest: 'name topic unpostedTopic answers',
   SearchItem: 'title body names',
   Series: 'title summary place joinDetails questions with coverAlt',
   Site: 'name headline hosts tagline frequency topics',

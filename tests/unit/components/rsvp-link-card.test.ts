@@ -25,7 +25,7 @@ const link = {
   first: false,
   roles: [],
   heldTopics: [],
-  openTopics: [],
+  unpostedTopics: [],
 }
 const props = {
   token: 't',

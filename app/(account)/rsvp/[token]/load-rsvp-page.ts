@@ -46,7 +46,7 @@ export async function loadRsvpPage(actor: Actor, link: RsvpLinkView, draftId: st
   const join = await loadJoinOption(actor, link)
 
   return {
-    link: { ...link, openTopics: await loadTopicsStillOpen(link) },
+    link: { ...link, unpostedTopics: await loadTopicsStillUnposted(link) },
     eventForViewer,
     past,
     isOutsider,
@@ -65,10 +65,10 @@ export async function loadRsvpPage(actor: Actor, link: RsvpLinkView, draftId: st
   }
 }
 
-/** The board may have got an open topic in another way, such as from an earlier request. */
-async function loadTopicsStillOpen(link: RsvpLinkView) {
-  const found = await Promise.all(link.openTopics.map((title) => getSentTopic(link, title)))
-  return link.openTopics.filter((_, at) => !found[at]?.isOnBoard)
+/** The board may have got an unposted topic in another way, such as from an earlier request. */
+async function loadTopicsStillUnposted(link: RsvpLinkView) {
+  const found = await Promise.all(link.unpostedTopics.map((title) => getSentTopic(link, title)))
+  return link.unpostedTopics.filter((_, at) => !found[at]?.isOnBoard)
 }
 
 /** The guest's topics from earlier events, if they have a seat or wait for one. */

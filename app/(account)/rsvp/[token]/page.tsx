@@ -80,7 +80,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         sentTopic={await getSentTopic(link, sent)}
         changing={
           query.change !== undefined ||
-          (draft?.values.action === 'change' && !link.openTopics.includes(draft.values.replaces ?? ''))
+          (draft?.values.action === 'change' && !link.unpostedTopics.includes(draft.values.replaces ?? ''))
         }
         signedInAs={actor.kind === 'member' ? actor.email : null}
         membersOnly={isMembersOnly(await currentSite())}

@@ -20,10 +20,10 @@ import { checkMaySeeGuests } from '#domains/events/roles/queries'
 import type { EventRole } from '#domains/events/roles/rules'
 import { listRolesLostOnCancel } from '#domains/events/roles/store'
 import { readNameChoice } from '#domains/events/rsvp/name-choice'
-import { getKeptTopics, type KeptTopics } from '#domains/events/rsvp/open-topics'
 import { previewCancellationUndo } from '#domains/events/rsvp/queries-undo-cancellation'
 import { sentFormOf } from '#domains/events/rsvp/sent-form'
 import { findRsvpLink, hasPrivilegedRole, type RsvpLink } from '#domains/events/rsvp/store'
+import { getKeptTopics, type KeptTopics } from '#domains/events/rsvp/unposted-topics'
 import type { UndoView } from '#domains/events/rsvp/view-undo-cancellation'
 import {
   differsFromAccountName,

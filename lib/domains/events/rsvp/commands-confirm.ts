@@ -38,8 +38,8 @@ import {
   saveGuestName,
   saveGuestTopic,
 } from './commands-name-and-topic.ts'
-import { keepOpenTopic } from './open-topics.ts'
 import { findRsvpRequests, hasPrivilegedRole, markRsvpRequestsConfirmed } from './store.ts'
+import { keepUnpostedTopic } from './unposted-topics.ts'
 
 type ConfirmInput = GuestNameInput &
   OwnSeatChoices & { topic?: string | null | undefined } & {
@@ -246,7 +246,7 @@ async function finishGuest(
   return ok({ ...topic, ...noSession })
 }
 
-/** Decides what becomes of a request's topic. One that isn't posted or held stays open, and never costs the seat. */
+/** Decides what becomes of a request's topic. One that isn't posted or held stays unposted, and never costs the seat. */
 async function postOrKeepTopic(
   tx: Tx,
   call: GuestCall,
@@ -260,7 +260,7 @@ async function postOrKeepTopic(
   const placed = cameUnderOtherName ? null : await saveGuestTopic(tx, call, { topic }, topics)
   if (placed?.ok) return { topic }
 
-  await keepOpenTopic(tx, request.id, topic)
+  await keepUnpostedTopic(tx, request.id, topic)
   return { topicRefused: placed?.failure.code ?? 'other-name' }
 }
 

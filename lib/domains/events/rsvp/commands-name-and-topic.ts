@@ -10,7 +10,7 @@ import type { Person, Rsvp } from '#lib/db/generated/client'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { type NameChoiceInput, nameChangesOf, saveNameChoice } from './name-choice.ts'
-import { forgetOpenTopic } from './open-topics.ts'
+import { forgetUnpostedTopic } from './unposted-topics.ts'
 
 // Code shared by the actions on an RSVP link's page, where whoever has the link acts on behalf of its guest.
 
@@ -22,7 +22,7 @@ export type RsvpActionResult = {
   outcome?: 'plus-one' | 'unchanged'
   /** The topic that is now on the board, or held for approval. */
   topic?: string
-  /** The code of the reason why Confirm left the topic open. */
+  /** The code of the reason why Confirm left the topic unposted. */
   topicRefused?: string
 }
 
@@ -34,7 +34,7 @@ export const notApproved = () => fail('forbidden', 'not-approved', t('You need a
 
 export type GuestNameInput = NameChoiceInput & { name?: string | undefined }
 
-/** `replaces` is the title of an open topic, and `id` one that a program has chosen for the new topic. */
+/** `replaces` is the title of an unposted topic, and `id` one that a program has chosen for the new topic. */
 export type GuestTopicInput = Partial<Record<'topic' | 'replaces' | 'id', string | undefined>>
 
 /** An action for a locked person. `role` is a privileged one, and `signsIn` whether the action signs the visitor in. */
@@ -86,7 +86,7 @@ export async function saveGuestTopic(
   if (!placed.ok) return placed
 
   for (const settled of new Set([title, replaces]))
-    if (settled) await forgetOpenTopic(tx, { ...rsvp, email: person.email }, settled)
+    if (settled) await forgetUnpostedTopic(tx, { ...rsvp, email: person.email }, settled)
   return ok(null)
 }
 

@@ -33,7 +33,7 @@ const save = async (link: string, values: object, actor?: Actor) =>
 const ask = async (event: Event, topic: string, name = 'Ana') => (await aRequest(event, email, { name, topic })).link
 
 const inFields = async (link: string, actor: Actor = visitor, browser: string | null = null) =>
-  valued(await getRsvpLinkPageData(actor, link, browser)).openTopics
+  valued(await getRsvpLinkPageData(actor, link, browser)).unpostedTopics
 
 async function onBoard(): Promise<string[]> {
   const topics = await db().topic.findMany({ where: { status: { not: 'removed' } }, orderBy: { position: 'asc' } })

@@ -12,9 +12,9 @@ import { RsvpActionForm, TopicHint } from './rsvp-link-fields.tsx'
 type Props = { token: string; link: RsvpLinkView; draft: Draft | null; board: BoardState }
 
 /** The topics that came with the RSVP and aren't on the board, each in a field. */
-export function OpenTopics({ token, link, draft, board }: Props): ReactNode {
-  return link.openTopics.map((title, at) => {
-    const scope = `open-${at}`
+export function UnpostedTopics({ token, link, draft, board }: Props): ReactNode {
+  return link.unpostedTopics.map((title, at) => {
+    const scope = `unposted-${at}`
     if (title === null || !link.mayActForGuest || board?.stage === 'closed')
       return <UnpostableTopic key={scope} scope={scope} title={title} link={link} board={board} />
 
@@ -49,7 +49,7 @@ export function UnpostableTopic({ title, scope, link, board }: UnpostableProps):
       {title === null ? (
         <p>{t('What you proposed is saved, but isn’t on the board yet.')}</p>
       ) : (
-        <TextInput scope={scope} name="openTopic" label={t('Your topic isn’t posted yet')} value={title} readOnly />
+        <TextInput scope={scope} name="unpostedTopic" label={t('Your topic isn’t posted yet')} value={title} readOnly />
       )}
       {board?.stage === 'closed' ? (
         <p>{t('The board is closed, so we can’t add your topic.')}</p>

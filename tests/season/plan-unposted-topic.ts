@@ -14,7 +14,7 @@ import { newWord, plant } from '#tests/season/words'
 import { isOver, type Name, names } from '#tests/season/world'
 import { valued } from '#tests/support/community/factories'
 
-const postOpenTopic = (name: Name) =>
+const postUnpostedTopic = (name: Name) =>
   stepAbout(
     name,
     'PERSON RSVPs, then again with a shorter name and a topic, and posts it',
@@ -32,8 +32,8 @@ const postOpenTopic = (name: Name) =>
         valued(await post(newUser(name), linkRoute, { token }, { action: 'confirm' }))
       }
 
-      const { openTopics } = valued(await getRsvpLinkPageData(visitor, token))
-      if (openTopics.join() !== word.text) throw new Breach('A topic under another name waits in a field', name)
+      const { unpostedTopics } = valued(await getRsvpLinkPageData(visitor, token))
+      if (unpostedTopics.join() !== word.text) throw new Breach('A topic under another name waits in a field', name)
 
       const change = { action: 'change', replaces: word.text, topic: word.text }
       for (const _ of ['lost', 'again']) valued(await post(newUser(name), linkRoute, { token }, change))
@@ -44,8 +44,8 @@ const postOpenTopic = (name: Name) =>
 
 const [seated, waiting] = names
 
-export const openTopicPlans: fc.Arbitrary<Plan> = fc.record({
+export const unpostedTopicPlans: fc.Arbitrary<Plan> = fc.record({
   settings: fc.constant({ mode: 'in-person', capacity: 1, repeat: 'weekly' }),
   titles: fc.constant({ series: 'Coffee Chat #1', single: 'Picnic' }),
-  steps: inOrder(postOpenTopic(seated), postOpenTopic(waiting)),
+  steps: inOrder(postUnpostedTopic(seated), postUnpostedTopic(waiting)),
 })

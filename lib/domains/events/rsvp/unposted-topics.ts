@@ -5,25 +5,28 @@ import { db, type Tx } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { browserKeyOf } from './code.ts'
 
-// An open topic came with an RSVP, but isn't on the board and waits for no approval. The RSVP's page shows it in a field,
+// An unposted topic came with an RSVP, but isn't on the board and waits for no approval. The RSVP's page shows it in a field,
 // until its author posts or drops it.
 
 type RsvpOfEmail = Rsvp & { email: string }
 
-export async function keepOpenTopic(tx: Tx, requestId: string, title: string): Promise<void> {
-  await tx.rsvpRequest.update({ where: { id: requestId }, data: { openTopic: await withoutSecretLinks(tx, title) } })
+export async function keepUnpostedTopic(tx: Tx, requestId: string, title: string): Promise<void> {
+  await tx.rsvpRequest.update({
+    where: { id: requestId },
+    data: { unpostedTopic: await withoutSecretLinks(tx, title) },
+  })
 }
 
-export async function forgetOpenTopic(tx: Tx, rsvp: RsvpOfEmail, title: string): Promise<void> {
+export async function forgetUnpostedTopic(tx: Tx, rsvp: RsvpOfEmail, title: string): Promise<void> {
   const { id, eventId, email } = rsvp
-  await tx.rsvpRequest.updateMany({ where: { email, eventId, openTopic: title }, data: { openTopic: null } })
+  await tx.rsvpRequest.updateMany({ where: { email, eventId, unpostedTopic: title }, data: { unpostedTopic: null } })
 
   if (!rsvp.awaitsApproval && rsvp.heldTopics.includes(title))
     await tx.$executeRaw`UPDATE "Rsvp" SET "heldTopics" = array_remove("heldTopics", ${title}) WHERE "id" = ${id}::uuid`
 }
 
 /** A title is null if this reader of the link must not see it. */
-export type KeptTopics = { heldTopics: (string | null)[]; openTopics: (string | null)[] }
+export type KeptTopics = { heldTopics: (string | null)[]; unpostedTopics: (string | null)[] }
 
 /** If the board will hide who proposed a topic, only its signed-in author sees the title, and the browser that sent it. */
 export async function getKeptTopics(
@@ -32,20 +35,20 @@ export async function getKeptTopics(
   event: { id: string; chathamHouse: boolean },
   browserHash: string | null,
 ): Promise<KeptTopics> {
-  if (!rsvp) return { heldTopics: [], openTopics: [] }
+  if (!rsvp) return { heldTopics: [], unpostedTopics: [] }
 
-  const where = { email: rsvp.email, eventId: event.id, openTopic: { not: null } }
+  const where = { email: rsvp.email, eventId: event.id, unpostedTopic: { not: null } }
   const requests = await db().rsvpRequest.findMany({ where, orderBy: { createdAt: 'asc' } })
   const hasTopics = requests.length > 0 || rsvp.heldTopics.length > 0
   const showsAll = !hasTopics || isSignedInAs(actor, rsvp.personId) || !(await hidesAuthors(event))
 
   const browser = browserHash && browserKeyOf(browserHash)
   const held = rsvp.heldTopics.map((title) => (showsAll ? title : null))
-  const open = requests.map((one) => (showsAll || (browser && one.browser === browser) ? one.openTopic : null))
+  const unposted = requests.map((one) => (showsAll || (browser && one.browser === browser) ? one.unpostedTopic : null))
 
   // After the approval, a topic is still held only if the board has refused it.
-  if (!rsvp.awaitsApproval) return { heldTopics: [], openTopics: [...new Set([...held, ...open])] }
-  return { heldTopics: held, openTopics: [...new Set(open)] }
+  if (!rsvp.awaitsApproval) return { heldTopics: [], unpostedTopics: [...new Set([...held, ...unposted])] }
+  return { heldTopics: held, unpostedTopics: [...new Set(unposted)] }
 }
 
 async function hidesAuthors(event: { id: string; chathamHouse: boolean }): Promise<boolean> {

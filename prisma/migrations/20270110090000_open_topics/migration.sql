@@ -1,2 +1,0 @@
--- AlterTable
-ALTER TABLE "RsvpRequest" ADD COLUMN     "openTopic" TEXT;

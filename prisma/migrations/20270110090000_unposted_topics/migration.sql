@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "RsvpRequest" ADD COLUMN     "unpostedTopic" TEXT;
