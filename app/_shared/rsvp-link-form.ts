@@ -1,5 +1,5 @@
-import { guestTopics } from '#domains/board/commands-carry-over'
 import { tryMoveVotes } from '#domains/board/commands-move-votes'
+import { guestTopics } from '#domains/board/guest-topics'
 import { runRsvpLinkAction } from '#domains/events/rsvp/commands-link-actions'
 import type { RsvpAction } from '#domains/events/schema'
 import type { Actor } from '#lib/auth/actor'

@@ -28,10 +28,10 @@ function redirectToMessage(eventId: string | null, id: string, what: string): ne
 export async function write(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, messageBody, {
     command: saveOrSendMessageByButton,
-    done: ({ eventId, id, intent, date }, { needsPreview }, values) => {
+    done: ({ eventId, id, intent, date }, { isButtonOutdated }, values) => {
       if (intent === 'try') return { failure: null, values }
       if (intent === 'save') return redirectToMessage(eventId, id, 'saved')
-      if (needsPreview) return redirectToMessage(eventId, id, 'message-changed')
+      if (isButtonOutdated) return redirectToMessage(eventId, id, 'message-changed')
 
       return redirectToMessage(eventId, id, date ? 'message-scheduled' : 'message-sent')
     },

@@ -18,5 +18,6 @@ export function OnlookerNote(): ReactNode {
   const { hasNotes } = useBoardEvent()
   if (!useBoard(isOnlooker) || hasNotes) return null
 
+  // Any reader can let someone in, but only a moderator can after they were turned down.
   return <p>{t('The notes are private, so ask a moderator to let you in.')}</p>
 }

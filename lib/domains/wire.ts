@@ -3,8 +3,8 @@ import {
   clearParticipantAttendance,
   countVotesOfReturnedGuests,
 } from '#domains/board/commands-attendance'
-import { guestTopics } from '#domains/board/commands-carry-over'
 import { closeBoardsLeftOpen } from '#domains/board/commands-close'
+import { guestTopics } from '#domains/board/guest-topics'
 import { buildCarryOverMailBlocks } from '#domains/board/mail-carry-over'
 import { updateSeriesActivity } from '#domains/events/breaks/commands-quiet'
 import { quietSeriesMails } from '#domains/events/breaks/mail'

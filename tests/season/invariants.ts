@@ -142,7 +142,12 @@ async function checkCounts({ organizer }: World, event: StoredEvent): Promise<vo
   ])
   const going = event.rsvps.filter(isGoing)
   const waiting = event.rsvps.filter(isWaiting)
-  const exported = guestRows({ questions: questionsOf(event), guests: list.guests, plusOnesOf: [], walkIns: [] })
+  const exported = guestRows({
+    questions: questionsOf(event),
+    guests: list.guests,
+    guestsOfPlusOnesApart: [],
+    walkIns: [],
+  })
   const counts = {
     'people going (stored, page, list, door)': [
       peopleIn(going) + event.walkIns,

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check'
-import { guestTopics } from '#domains/board/commands-carry-over'
+import { guestTopics } from '#domains/board/guest-topics'
 import type { BoardPage } from '#domains/board/queries'
 import { getEvent, getMyRsvpLink } from '#domains/events/pages/queries'
 import { rsvpAsMember } from '#domains/events/rsvp/commands'

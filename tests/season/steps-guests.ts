@@ -1,5 +1,5 @@
 import * as fc from 'fast-check'
-import { guestTopics } from '#domains/board/commands-carry-over'
+import { guestTopics } from '#domains/board/guest-topics'
 import { getRsvpLinkPageData } from '#domains/events/pages/queries'
 import { acceptFutureEventsOption, getFutureEventsOptions } from '#domains/events/regulars/future-events'
 import { volunteerForRole } from '#domains/events/roles/commands'

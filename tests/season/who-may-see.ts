@@ -101,11 +101,12 @@ const table: Record<string, Row> = {
     kinds: ['name'],
     allows: (one) => one.is.moderator && isListed(one),
   },
-  'Hosts see the names of guests and helpers': {
+  'Hosts see the names of guests and helpers, but of a walk-in only the name that was typed': {
     kinds: ['name'],
-    allows: ({ owner, is, event }) => {
+    allows: ({ word, owner, is, event }) => {
       const { id = '' } = owner.account ?? {}
-      return is.host && (rsvpOf(event, { id }) !== undefined || event.helpers.includes(id))
+      const doorName = rsvpOf(event, { id })?.doorName
+      return is.host && (doorName === null || doorName === word.text || event.helpers.includes(id))
     },
   },
   'Hosts see the names that were typed at the door': { kinds: ['walk-in'], allows: ({ is }) => is.host },

@@ -96,8 +96,8 @@ function sentenceOf(kind: ActKind, { byYou, hasTarget, name, topic, into, person
       return byYou ? t('You let people read the notes') : t('{name} let people read the notes', { name })
     case 'turn-down':
       return byYou
-        ? t('You didn’t let {people} read the notes', { people })
-        : t('{name} didn’t let {people} read the notes', { name, people: people || person })
+        ? t('You turned down {people}, who waited to read the notes', { people })
+        : t('{name} turned down {people}, who waited to read the notes', { name, people: people || person })
     case 'renew-code':
       return byYou ? t('You changed the board code') : t('{name} changed the board code', { name })
     case 'fresh-ballots':

@@ -8,7 +8,7 @@ import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { OnCallBadge, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { HaveSeatButton } from '#components/board/seat/have-seat-button.tsx'
-import { LetInOrAnswer, namesSettleMs } from '#components/board/seat/let-in.tsx'
+import { LetInOrStatus, namesSettleMs } from '#components/board/seat/let-in.tsx'
 import { hasGivenOnlyName, isModerator } from '#components/board/seat/people.ts'
 import { useLeaveBoard } from '#components/board/seat/use-leave-board.ts'
 import { Badge } from '#components/ui/badge.tsx'
@@ -29,7 +29,7 @@ export function ParticipantList(): ReactNode {
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when someone comes or goes
   useEffect(refreshPresence, [present])
 
-  const marksEqualNames = useBoard((state) => isModerator(state) && state.view.stage !== 'closed')
+  const marksEqualNames = useBoard((state) => isModerator(state) && !state.view.cancelled)
   const marked = idsWithEqualNames(marksEqualNames ? people : [])
   const hasMoved = useJustChanged(people.map(({ id }) => id).join(), namesSettleMs)
 
@@ -70,7 +70,7 @@ function PersonRow({ person, hasEqualName, hasMoved }: RowProps): ReactNode {
         <PersonStatus id={id} />
         {table ? <span className="fact text-muted">{t('Table {table}', { table })}</span> : null}
         {moderates ? <Badge>{t('Moderator')}</Badge> : null}
-        <LetInOrAnswer person={person} hasMoved={hasMoved} />
+        <LetInOrStatus person={person} hasMoved={hasMoved} />
         {hidden && (moderator || mine) ? (
           <span className="fact text-muted">
             {mine ? t('A moderator hid your name. Others see “Someone”.') : t('Name hidden')}

@@ -1,7 +1,7 @@
 import { isTextCommand } from '#components/board/texts/text-commands.ts'
 import { isInOpenField } from '#components/board/texts/text-homes.ts'
 import { createTextKeeper } from '#components/board/texts/text-keeper.ts'
-import { refusalOfSentCommand } from '#components/board/voting/late-vote.ts'
+import { refusalOfSentCommand } from '#components/board/voting/uncounted-vote.ts'
 import type { BoardCommand } from '#domains/board/model/schema'
 import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'

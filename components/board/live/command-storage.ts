@@ -13,18 +13,24 @@ const outlastsTab = ({ command }: QueuedCommand): boolean => outlastingTypes.inc
  * @param authors - the viewer under each of their ids. It reads for all, and writes for the first. Empty for a visitor.
  */
 export function createCommandStorage(boardId: Id, authors: () => Author[]): CommandStorage {
-  // Not translated: keys.
+  // Not translated: a key.
   const tabKeyOf = ({ id }: Author) => `board ${boardId} ${id}`
+  // Not translated: a key.
   const namePrefix = `votes ${boardId} `
-  // A later rating replaces an earlier one, also from another tab.
+  // Ratings share a name, so that a new one replaces the one that a closed tab left.
   const nameOf = ({ command }: QueuedCommand) => namePrefix + (command.type === 'rate' ? command.type : command.id)
 
   /** What this page has read or written. Other entries on the device belong to other tabs. */
   let own: { authors: Author[]; items: readonly QueuedCommand[] } = { authors: [], items: [] }
 
   function read(author: Author): QueuedCommand[] {
-    const onDevice = listDeviceTexts(author.id, namePrefix).map((json): QueuedCommand => JSON.parse(json))
-    return [...onDevice, ...JSON.parse(tabStorage()?.getItem(tabKeyOf(author)) ?? '[]')]
+    try {
+      const onDevice = listDeviceTexts(author.id, namePrefix).map((json): QueuedCommand => JSON.parse(json))
+      return [...onDevice, ...JSON.parse(tabStorage()?.getItem(tabKeyOf(author)) ?? '[]')]
+    } catch {
+      // A damaged entry must not keep the board from opening.
+      return []
+    }
   }
 
   function remove(author: Author): void {

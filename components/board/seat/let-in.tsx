@@ -118,7 +118,7 @@ function WaitingRow({ id }: { id: Id }): ReactNode {
 }
 
 /** Let in, for the list of people. The button and the answer both keep their room, so that the row never rewraps. */
-export function LetInOrAnswer({ person, hasMoved }: { person: PersonView; hasMoved: boolean }): ReactNode {
+export function LetInOrStatus({ person, hasMoved }: { person: PersonView; hasMoved: boolean }): ReactNode {
   const answer = useBoard((state) => answerTextOf(state, person.id))
   const isOnlooker = Boolean(person.waits || person.turnedDown)
   const [asOnlooker, setAsOnlooker] = useState<PersonView | null>(null)

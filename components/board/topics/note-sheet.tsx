@@ -27,6 +27,7 @@ export function NoteSheet({ lineId }: { lineId: Id }): ReactNode {
   const line = useNote(lineId)
   const { pageTime } = useBoardLive()
   const mine = useBoard((state) => line !== undefined && isOwnLine(state, line))
+  const author = useBoard(({ index }) => index.people.get(line?.authorId ?? '')?.name)
   const mayWrite = useBoard(mayWriteNotes)
   const mayRemove = useBoard((state) => line !== undefined && mayRemoveLine(state, line, pageTime))
   if (!line) return <p>{t('This is no longer on the board.')}</p>
@@ -35,6 +36,9 @@ export function NoteSheet({ lineId }: { lineId: Id }): ReactNode {
     <>
       <div className="line">
         <NoteText line={line} />
+        {line.kind === 'action' && author ? (
+          <p className="fact mt-1 text-muted">{t('Added by {name}', { name: bidiIsolate(author) })}</p>
+        ) : null}
       </div>
       <div className="menu-items">
         {mine && mayWrite && !line.hidden ? (

@@ -18,7 +18,7 @@ import { QuestionFields } from './question-fields.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fields.tsx'
 import { ShowNameFields } from './show-name-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
-import { UnpostableTopic } from './unposted-topic.tsx'
+import { ReadOnlyTopic } from './unposted-topic.tsx'
 
 function confirmButtonHintOf(event: EventPageView, mode: string | null, plusOnes: number): string {
   if (event.approves) return t('Confirm to finish. We’ll email you once an organizer has approved your RSVP.')
@@ -125,7 +125,6 @@ function ConfirmForm(props: ConfirmFormProps): ReactNode {
   // A topic that came under another name may be someone else's, so its field is in sight, and the button names it.
   const asksAboutTopic = link.topic !== '' && !isUnpostable && Boolean(link.known?.otherName)
   const shown = { ...link, ...(!isNew && { mode: null, plusOnes: 0 }), ...(isUnpostable && { topic: '' }) }
-  const seatLabel = full && !link.event.approves ? t('Join the waitlist') : t('Confirm')
   return (
     <RsvpActionForm token={token} action="confirm">
       <TimeZoneField />
@@ -151,7 +150,7 @@ function ConfirmForm(props: ConfirmFormProps): ReactNode {
         ))}
       </ul>
       <StickyButtons>
-        {isUnpostable ? <UnpostableTopic scope="unposted" title={link.topic} link={link} board={board} /> : null}
+        {isUnpostable ? <ReadOnlyTopic scope="unposted" title={link.topic} link={link} board={board} /> : null}
         <ChangeDetails link={link} draft={draft} board={board} open={asksAboutTopic} />
         <SavedPlusOnesField link={link} draft={draft} />
         {isNew && link.mayActForGuest && link.known?.otherName ? (
@@ -159,10 +158,16 @@ function ConfirmForm(props: ConfirmFormProps): ReactNode {
         ) : null}
         {movableVotes ? <MoveVotesField votes={movableVotes} draft={draft} /> : null}
         <ShowNameFields choice={link.nameChoice} draft={draft} startsChecked={checkedNameWithCode} />
-        <SubmitButton wide>{asksAboutTopic ? t('Confirm and post my topic') : seatLabel}</SubmitButton>
+        <SubmitButton wide>{confirmLabel({ waits: full && !link.event.approves, asksAboutTopic })}</SubmitButton>
       </StickyButtons>
     </RsvpActionForm>
   )
+}
+
+function confirmLabel({ waits, asksAboutTopic }: { waits: boolean; asksAboutTopic: boolean }): string {
+  if (asksAboutTopic) return waits ? t('Join the waitlist and post my topic') : t('Confirm and post my topic')
+
+  return waits ? t('Join the waitlist') : t('Confirm')
 }
 
 /** The RSVP form's fields, collapsed unless one needs attention. */

@@ -16,17 +16,20 @@ export type InvitationTopicView = {
   draft: Draft | null
   /** Whether the board would take a topic from this browser, which hasn't just proposed one. */
   asks: boolean
+  /** The id of the next topic, so that a form that is corrected while it is on its way adds no second one. */
+  id: string
 }
 
 type Props = { token: string; topic: InvitationTopicView; awaitsApproval: boolean }
 
 /** Asks an invited guest for a topic, or shows the one that they sent. Works without JavaScript. */
-export function InvitationTopic({ token, topic: { sent, draft, asks }, awaitsApproval }: Props): ReactNode {
+export function InvitationTopic({ token, topic: { sent, draft, asks, id }, awaitsApproval }: Props): ReactNode {
   if (!asks && !draft) return sent ? <SentTopicNote {...sent} awaitsApproval={awaitsApproval} /> : null
 
   return (
     <form method="post" action={paths.api.invitationTopic(token)} className="grid gap-4">
       <FormErrors failure={draft?.failure} scope="invited" />
+      <input type="hidden" name="id" value={id} />
       <TopicField
         {...draftFieldOf(draft, 'invited')('topic')}
         button={asks ? <SubmitButton>{t('Propose')}</SubmitButton> : null}

@@ -16,34 +16,46 @@ export function UnpostedTopics({ token, link, draft, board }: Props): ReactNode 
   return link.unpostedTopics.map((title, at) => {
     const scope = `unposted-${at}`
     if (title === null || !link.mayActForGuest || board?.stage === 'closed')
-      return <UnpostableTopic key={scope} scope={scope} title={title} link={link} board={board} />
+      return <ReadOnlyTopic key={scope} scope={scope} title={title} link={link} board={board} />
 
-    const refused = draft?.values.replaces === title ? draft : null
-    return (
-      <RsvpActionForm key={scope} token={token} action="change">
-        <input type="hidden" name="replaces" value={title} />
+    return <PostOrDiscardForms key={scope} scope={scope} title={title} token={token} link={link} draft={draft} />
+  })
+}
+
+type FormsProps = Omit<Props, 'board'> & { title: string; scope: string }
+
+function PostOrDiscardForms({ title, scope, token, link, draft }: FormsProps): ReactNode {
+  const refused = draft?.values.replaces === title ? draft : null
+  const replaces = <input type="hidden" name="replaces" value={title} />
+  return (
+    <div className="grid gap-2">
+      <RsvpActionForm token={token} action="change">
+        {replaces}
         <TextInput
           scope={scope}
           name="topic"
           label={t('Your topic isn’t posted yet')}
-          hint={
-            <>
-              <TopicHint link={link} /> {t('To drop it, empty the field first.')}
-            </>
-          }
+          hint={<TopicHint link={link} />}
+          required
           defaultValue={refused?.values.topic ?? title}
           errors={refused?.failure?.fields?.topic}
         />
         <SubmitButton wide>{t('Post my topic')}</SubmitButton>
       </RsvpActionForm>
-    )
-  })
+      <RsvpActionForm token={token} action="change">
+        {replaces}
+        <SubmitButton variant="quiet" wide>
+          {t('Discard this topic')}
+        </SubmitButton>
+      </RsvpActionForm>
+    </div>
+  )
 }
 
-type UnpostableProps = Pick<Props, 'link' | 'board'> & { title: string | null; scope: string }
+type ReadOnlyProps = Pick<Props, 'link' | 'board'> & { title: string | null; scope: string }
 
 /** A topic for which the board is closed, or this visitor must sign in. Its field is never sent. */
-export function UnpostableTopic({ title, scope, link, board }: UnpostableProps): ReactNode {
+export function ReadOnlyTopic({ title, scope, link, board }: ReadOnlyProps): ReactNode {
   return (
     <div className="grid gap-3 [.sticky-buttons>&]:pt-2">
       {title === null ? (

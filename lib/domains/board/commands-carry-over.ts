@@ -3,23 +3,15 @@ import { refuse } from '#domains/board/model/refusals'
 import type { BoardCommand } from '#domains/board/model/schema'
 import type { Id } from '#domains/board/model/state'
 import { earlierTopicKey } from '#domains/board/rules/carry-over'
-import {
-  lockEarlierTopics,
-  readTopicsThatBearName,
-  readTopicsToCarryOver,
-  type TopicRef,
-} from '#domains/board/store/carry-over'
+import { lockEarlierTopics, readTopicsToCarryOver, type TopicRef } from '#domains/board/store/carry-over'
 import type { Identity } from '#domains/board/store/identities'
 import type { Answer } from '#domains/board/store/read'
 import { refuseNoSuchBoard } from '#domains/board/write/access-refusals'
 import { commandHashOf } from '#domains/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#domains/board/write/run-batch'
-import type { GuestTopics } from '#domains/events/seats-and-waitlist/pending-topics'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
-import { proposeTopicForMember } from './commands.ts'
-import { readIdForNewTopic } from './queries-sent-topic.ts'
 
 const emptyClaim: Claim = { sessionId: null, guest: null }
 
@@ -47,7 +39,7 @@ export async function carryOverTopicForMember(
 }
 
 /** Drops a person's undiscussed topic on an earlier board, unless someone has carried it over. Idempotent. */
-async function dropTopicForMember(
+export async function dropTopicForMember(
   tx: Tx,
   { eventId, personId, from }: { eventId: Id; personId: Id; from: TopicRef },
 ): Promise<Result<null>> {
@@ -65,33 +57,4 @@ async function dropTopicForMember(
     return result.ok ? ok(null) : result
   })
   return done ?? refuse('no-such-earlier-topic')
-}
-
-/** Refuses a topic without its author's name exactly like someone else's topic, so that asking reveals nothing. */
-async function checkTopicBearsName(tx: Tx, topic: TopicRef): Promise<Result<null>> {
-  return (await readTopicsThatBearName(tx, [topic])).size > 0 ? ok(null) : refuse('not-yours')
-}
-
-/**
- * Whether a link's new topic has the id of one that doesn't bear its author's name. The board accepts a repeat only from
- * its sender, so its answer would reveal the author.
- */
-async function countsAsRepeat(tx: Tx, topic: TopicRef): Promise<boolean> {
-  const exists = (await tx.topic.count({ where: { boardId: topic.boardId, id: topic.topicId } })) > 0
-  return exists && !(await checkTopicBearsName(tx, topic)).ok
-}
-
-const proposeOnce: GuestTopics['propose'] = async (tx, { id, ...topic }) => {
-  if (id && topic.byRsvpLink && (await countsAsRepeat(tx, { boardId: topic.boardId, topicId: id }))) return ok(null)
-
-  const freeId = await readIdForNewTopic(tx, topic)
-  return freeId ? proposeTopicForMember(tx, { ...topic, commandId: id ?? freeId }) : ok(null)
-}
-
-export const guestTopics: GuestTopics = {
-  propose: proposeOnce,
-  bring: carryOverTopicForMember,
-  checkBearsName: checkTopicBearsName,
-  countsAsRepeat,
-  letGo: dropTopicForMember,
 }

@@ -106,7 +106,7 @@ function joinAndPropose(batch: CommandBatch, sender: Sender, who: Identity, topi
   return proposed.failure.code === 'id-reused' ? refuseCorrectedText() : proposed
 }
 
-/** A program sent its id again with another text. */
+/** The guest changed the text while the form was on its way. */
 function refuseCorrectedText(): Result<never> {
   const message = t(
     'Your first wording is already on the board, where you can edit it. Propose this only if it’s another topic.',

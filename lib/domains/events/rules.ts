@@ -139,7 +139,10 @@ export function mayLinkActForGuest(given: {
   return given.isTheirs || given.signsIn || !(given.hasRole || given.hasSignedIn)
 }
 
-/** Whether the name typed with an email address differs from its owner's name, which suggests a different person. */
+/**
+ * Whether the name typed with an email address differs from its owner's name, which suggests a different person. It is
+ * stricter than the door's `isSameName`, since Confirm can ask.
+ */
 export function differsFromAccountName(person: { name: string }, typed: string): boolean {
   return person.name !== '' && typed !== '' && normalizeSearchText(person.name) !== normalizeSearchText(typed)
 }

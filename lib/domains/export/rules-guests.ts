@@ -73,7 +73,7 @@ function answerCell(question: Question, answers: readonly Answer[], earlierAnswe
 
 /** The spreadsheet rows of a guest list: one per RSVP, per plus-one who isn't with their guest, and per walk-in. */
 export function guestRows(list: PeopleOfFilter): Record<string, unknown>[] {
-  const { guests, plusOnesOf, walkIns } = list
+  const { guests, guestsOfPlusOnesApart, walkIns } = list
   const columns = [...questionColumns(list)]
   const cellsOf = (answers: readonly Answer[], earlierAnswers: readonly Answer[] = []) =>
     Object.fromEntries(columns.map(([name, question]) => [name, answerCell(question, answers, earlierAnswers)]))
@@ -92,7 +92,7 @@ export function guestRows(list: PeopleOfFilter): Record<string, unknown>[] {
       ...cellsOf(answers, earlierAnswers),
     }),
   )
-  const apart = plusOnesOf.map((name) => ({ name: t('Plus-one of {name}', { name }), cameAt: null }))
+  const apart = guestsOfPlusOnesApart.map((name) => ({ name: t('Plus-one of {name}', { name }), cameAt: null }))
   const others = [...apart, ...walkIns].map(({ name, cameAt }) => ({
     name,
     status: noRsvp,

@@ -1,4 +1,4 @@
-import { guestTopics } from '#domains/board/commands-carry-over'
+import { guestTopics } from '#domains/board/guest-topics'
 import * as link from '#domains/events/rsvp/commands-link-actions'
 import type { RsvpAction } from '#domains/events/schema'
 import type { Actor } from '#lib/auth/actor'

@@ -83,7 +83,10 @@ it.each(['before', 'after'])('posts the topic of a host who signs in %s Confirm'
   expect(page.source).not.toContain('isn’t posted yet')
 })
 
-it('offers the topic of a second RSVP under another name, and posts it at a press', async () => {
+it.each([
+  ['Post my topic', true],
+  ['Discard this topic', false],
+])('offers the topic of a second RSVP under another name, until “%s”', async (button, isPosted) => {
   const [event, email] = [await aMeeting('A shorter name'), freshAddress('grace')]
   const [page, topic] = [await aPlainPage(), 'Is a lease a lock?']
   await query(
@@ -98,8 +101,10 @@ it('offers the topic of a second RSVP under another name, and posts it at a pres
   await page.press('Open my RSVP')
   expect(page.field('Your topic isn’t posted yet').value).toBe(topic)
 
-  await page.press('Post my topic')
-  expect(page.text('.sticky-note')).toMatch(/^Your topic is on the board\. ?Is a lease a lock\?$/)
+  await page.press(button)
+  expect(page.source).not.toContain('isn’t posted yet')
+  if (isPosted) expect(page.text('.sticky-note')).toMatch(/^Your topic is on the board\. ?Is a lease a lock\?$/)
+  else expect(page.source).not.toContain(topic)
 })
 
 it('saves the seat and its topic with the code, and sends a calendar entry', async () => {

@@ -80,6 +80,7 @@ const TO_A_CLOSING_ROUND: Try[] = [
 ]
 const TO_LATE_NOTES: Try[] = [
   ...TO_A_MERGE,
+  { type: 'add-line', who: 3, pick: 0, passes: 1_000 },
   { type: 'set-phase', who: 0, pick: 60, passes: 20_000 },
   ...[0, 1, 3, 4].map((pick): Try => ({ type: 'add-line', who: 1, pick, passes: 1_000 })),
   { type: 'add-line', who: 1, pick: 0, passes: CLOSING_ROUND_MS },

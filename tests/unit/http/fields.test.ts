@@ -27,6 +27,7 @@ it('finds the fields of objects, unions and wrapped schemas', () => {
     ...questionSlots.map((slot) => `question${slot}`),
     'timeZone',
     'id',
+    'replaces',
     'boardId',
     'topicId',
   ]

@@ -5,6 +5,7 @@ import { getSentTopic } from '#domains/board/queries-sent-topic'
 import type { InvitationView } from '#domains/events/invitations/view'
 import { currentBrowserHash, currentCookies, currentFormDraft } from '#lib/http/current-request'
 import { readSentTopic } from '#lib/http/sent-topic'
+import { newId } from '#lib/ids'
 
 type Visit = { token: string; draftId: string | string[] | undefined; isOutsider: boolean }
 
@@ -13,11 +14,11 @@ export async function loadTopic(invitation: InvitationView, visit: Visit): Promi
   const { event, email, state, closed } = invitation
   const browser = await currentBrowserHash()
   const draft = await currentFormDraft('invitation-topic', visit.draftId)
-  if (closed || state === null || state === 'ended') return { sent: null, draft, asks: false }
+  if (closed || state === null || state === 'ended') return { sent: null, draft, asks: false, id: newId() }
 
   const sent = draft ? null : await getSentTopic(invitation, await readSentTopic(browser, visit.token))
   const sender = { claim: await readClaim(await currentCookies(), event.id), email, browser }
   const asks = !sent && !visit.isOutsider && (await getMayProposeFromInvitation(sender, event))
 
-  return { sent, draft, asks }
+  return { sent, draft, asks, id: newId() }
 }

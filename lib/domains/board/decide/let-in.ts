@@ -1,7 +1,7 @@
 import type { BoardEvent } from '#domains/board/model/board-events'
 import type { BoardCommand } from '#domains/board/model/schema'
 import type { Board, Id, Instant } from '#domains/board/model/state'
-import { looksOn } from '#domains/board/rules/policy'
+import { takesPartAsOnlooker } from '#domains/board/rules/policy'
 
 /** What someone arrives with: whether they belong to the room, and whether the room's link or the site lets them in. */
 export type Arrival = { belongs: boolean; letIn: boolean }
@@ -26,7 +26,9 @@ export function idsToLetIn({ participants }: Board, command: Extract<BoardComman
 export function turnDown(board: Board, participantIds: readonly Id[], at: Instant): BoardEvent[] {
   return [...new Set(participantIds)].flatMap((participantId) => {
     const known = board.participants.get(participantId)
-    return known && looksOn(board, known) && !known.turnedDown ? [{ type: 'turned-down', participantId, at }] : []
+    return known && takesPartAsOnlooker(board, known) && !known.turnedDown
+      ? [{ type: 'turned-down', participantId, at }]
+      : []
   })
 }
 

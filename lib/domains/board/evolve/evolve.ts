@@ -1,10 +1,10 @@
 import type { BoardEvent } from '#domains/board/model/board-events'
 import { mapValues, withEntry, withFields, withoutEntry } from '#domains/board/model/immutable-maps'
 import {
-  answersOnlookers,
   type Board,
   type Hideable,
   type Id,
+  isLetInOrTurnDown,
   type Participant,
   stageAndPermissionsOfPhase,
   type Topic,
@@ -193,7 +193,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return {
         ...board,
         deputy: null,
-        participants: mapValues(board.participants, (one) => ({ ...one, ...NOT_ATTENDED, ...UNANSWERED })),
+        participants: mapValues(board.participants, (one) => ({ ...one, ...NOT_ATTENDED, ...NOT_LET_IN })),
       }
     case 'let-in':
       return withParticipant(board, event.participantId, { letIn: true })
@@ -296,7 +296,7 @@ function withPlaceholderAuthor(board: Board, { id, proposedAt }: Topic): Board {
 }
 
 const NOT_ATTENDED = { attended: false, attendedEarly: false, rating: null } as const
-const UNANSWERED = { letIn: false, turnedDown: false } as const
+const NOT_LET_IN = { letIn: false, turnedDown: false } as const
 
 const NEW_PARTICIPANT = {
   hasBoardName: false,
@@ -308,7 +308,7 @@ const NEW_PARTICIPANT = {
   moderates: false,
   attended: false,
   attendedEarly: false,
-  ...UNANSWERED,
+  ...NOT_LET_IN,
   belonged: false,
   listed: false,
   done: false,
@@ -374,7 +374,7 @@ function mergeGuestIntoMember(board: Board, guestId: Id, memberId: Id, at: numbe
   const table = board.participants.get(guestId)?.table
   const left = table && memberIsHere ? moveParticipantToTable(joined, memberId, table) : joined
   const voting: Ballots = takesBallot ? transferGuestVotesToMember(left, board, guestId, memberId) : left
-  const acts = replaceIdInAnswers(removeRolesFromUndoData(left.acts, guestId), guestId, memberId)
+  const acts = replaceIdInLetInEntries(removeRolesFromUndoData(left.acts, guestId), guestId, memberId)
   const one = {
     ...left,
     ...voting,
@@ -386,10 +386,10 @@ function mergeGuestIntoMember(board: Board, guestId: Id, memberId: Id, at: numbe
 }
 
 /** A merged guest loses their name, and the log must still say who let whom in. */
-function replaceIdInAnswers(acts: Board['acts'], from: Id, to: Id): Board['acts'] {
+function replaceIdInLetInEntries(acts: Board['acts'], from: Id, to: Id): Board['acts'] {
   const replaced = (id: Id) => (id === from ? to : id)
   return mapValues(acts, (act) =>
-    answersOnlookers(act) ? { ...act, by: act.by && replaced(act.by), others: act.others.map(replaced) } : act,
+    isLetInOrTurnDown(act) ? { ...act, by: act.by && replaced(act.by), others: act.others.map(replaced) } : act,
   )
 }
 

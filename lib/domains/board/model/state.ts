@@ -239,8 +239,8 @@ export type Act = {
   undo: UndoData | null
 }
 
-/** Whether a log entry answers people who waited to read the notes. */
-export const answersOnlookers = ({ kind }: { kind: string }): boolean => kind === 'let-in' || kind === 'turn-down'
+/** Whether a log entry is about people who waited to read the notes. */
+export const isLetInOrTurnDown = ({ kind }: { kind: string }): boolean => kind === 'let-in' || kind === 'turn-down'
 
 /** The data for undo: the fields that an action changed, with their old and new values. Contains no texts. */
 export type UndoData = readonly { path: readonly string[]; from: unknown; to: unknown }[]
@@ -382,7 +382,10 @@ export function isAuthorShown(board: Pick<Board, 'stage' | 'phase' | 'settings'>
   return !isHiddenUntilVoting(board, topic) && !authorsAreHidden(board)
 }
 
-/** How many of their votes a participant has used. Votes on discussed or removed topics don't count as used. */
+/**
+ * How many of their votes a participant has on topics that aren't discussed or removed. That includes hidden topics, whose
+ * votes `votesLeftOf` counts as free.
+ */
 export function votesSpent(board: Pick<Board, 'ballots' | 'topics'>, participantId: Id): number {
   let spent = 0
   for (const [topicId, votes] of board.ballots.get(participantId) ?? []) {

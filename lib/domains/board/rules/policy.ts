@@ -30,7 +30,7 @@ export function readsPrivateNotes(attendee: Attendee): boolean {
 }
 
 /** Whether a participant takes part as an onlooker, as far as the board knows. */
-export function looksOn(board: Pick<Board, 'settings' | 'deputy'>, participant: Participant): boolean {
+export function takesPartAsOnlooker(board: Pick<Board, 'settings' | 'deputy'>, participant: Participant): boolean {
   if (!board.settings.notesHidden || moderatesThisBoard(board, participant)) return false
 
   const attendee = { checkedIn: false, belongs: participant.belonged, participant }

@@ -1,4 +1,4 @@
-import { type Act, answersOnlookers, type Board, votesAreHidden } from '#domains/board/model/state'
+import { type Act, type Board, isLetInOrTurnDown, votesAreHidden } from '#domains/board/model/state'
 import type { ViewKind } from '#domains/board/rules/policy'
 import type { ActView } from './schemas.ts'
 
@@ -14,7 +14,7 @@ const targetsPerson = (kind: string) =>
  * After the meeting, entries about one table don't say who acted, since that would reveal where the person sat.
  */
 export function viewModeratorLog(board: Board, kind: ViewKind, over: boolean): ActView[] {
-  const namesNoOne = (act: Act) => kind !== 'moderator' && answersOnlookers(act)
+  const namesNoOne = (act: Act) => kind !== 'moderator' && isLetInOrTurnDown(act)
   const showsName = (act: Act) => kind !== 'public' && !namesNoOne(act) && !(over && act.table !== null)
   const hidesTarget = (act: string) =>
     (kind === 'public' && targetsPerson(act)) ||

@@ -7,7 +7,7 @@ import {
   type Topic,
 } from '#domains/board/model/state'
 import { tableNumberOf } from '#domains/board/model/tables'
-import { looksOn, seesNotes, type ViewKind } from '#domains/board/rules/policy'
+import { seesNotes, takesPartAsOnlooker, type ViewKind } from '#domains/board/rules/policy'
 import { siteLanguage } from '#lib/language'
 import { byName } from '#lib/text/unicode'
 import { maskIfHidden } from './hidden-texts.ts'
@@ -48,7 +48,7 @@ function withWaitingMarked(shown: People, board: Board, kind: ViewKind): People 
 
   const people = shown.people.map((person): PersonView => {
     const participant = board.participants.get(person.id)
-    if (!participant || !looksOn(board, participant)) return person
+    if (!participant || !takesPartAsOnlooker(board, participant)) return person
     if (!participant.turnedDown) return { ...person, waits: true }
 
     return kind === 'moderator' ? { ...person, turnedDown: true } : person

@@ -8,22 +8,25 @@ import { walkIns } from './store-walk-ins.ts'
 // links to the online meeting, and the board. The sources overlap, and people are never matched by name. So a
 // member on the board counts twice if the door also counted them as a plus-one, or as a walk-in without an address.
 
-/** SQL: whether participant `a` took part and no moderator removed them. One who deleted their data still counts. */
-const attendedOnBoard = Prisma.sql`a."attended" AND (a."removedAt" IS NULL OR a."personId" IS NULL AND a."name" = '')`
+/** SQL: whether an organizer removed or declined the RSVP of participant `a`. Only a guest's own cancellation has `cancelledFrom`. */
+const rsvpWasEndedByOrganizer = Prisma.sql`EXISTS (SELECT FROM "Rsvp" ended
+  WHERE ended."eventId" = a."boardId" AND ended."personId" = a."personId"
+    AND ended."status" = 'cancelled' AND ended."cancelledFrom" IS NULL)`
+
+/** SQL: whether participant `a` took part, and wasn't removed from the board or the event. One who deleted their data still counts. */
+const attendedOnBoard = Prisma.sql`a."attended" AND (a."removedAt" IS NULL OR a."personId" IS NULL AND a."name" = '')
+  AND NOT ${rsvpWasEndedByOrganizer}`
 
 /**
  * SQL: rows of `eventId` and `personId` for people with an account who are known to have attended.
  * Under the Chatham House Rule, participants who never opened the board are left out: they joined it only by writing a
- * topic, so listing them would reveal them as authors. So are guests whom an organizer removed or declined, even if they go
- * on using the board.
+ * topic, so listing them would reveal them as authors.
  */
 export const knownVisits: Prisma.Sql = Prisma.sql`(
   SELECT c."eventId", c."personId" FROM "Rsvp" c WHERE c."cameAt" IS NOT NULL
   UNION ALL
   SELECT a."boardId", a."personId" FROM "Participant" a JOIN "Event" held ON held."id" = a."boardId"
-   WHERE ${attendedOnBoard} AND a."personId" IS NOT NULL AND (a."listed" OR NOT held."chathamHouse")
-     AND NOT EXISTS (SELECT FROM "Rsvp" ended WHERE ended."eventId" = a."boardId" AND ended."personId" = a."personId"
-       AND ended."status" = 'cancelled' AND ended."cancelledFrom" IS NULL))`
+   WHERE ${attendedOnBoard} AND a."personId" IS NOT NULL AND (a."listed" OR NOT held."chathamHouse"))`
 
 /** SQL: whether the guest with RSVP `r` is known to have attended. */
 export const guestAttended: Prisma.Sql = Prisma.sql`EXISTS (SELECT FROM ${knownVisits} v
@@ -46,7 +49,10 @@ const boardAttendance = Prisma.sql`(SELECT
     CASE WHEN count(*) = 0 THEN 0 ELSE count(*) + (SELECT b."paperVoters" FROM "Board" b WHERE b."id" = e."id") END
   FROM "Participant" a WHERE a."boardId" = e."id" AND ${attendedOnBoard})`
 
-/** SQL: how many plus-ones of the RSVP with this alias came. The board says nothing about them, so it takes a check-in. */
+/**
+ * SQL: how many plus-ones of the RSVP with this alias came. The board says nothing about them, so it takes a check-in.
+ * `least` skips a null, which means that all came.
+ */
 export function plusOnesHereSql(alias: 'r' | 'c'): Prisma.Sql {
   return Prisma.raw(
     `CASE WHEN ${alias}."cameAt" IS NULL THEN 0 ELSE least(${alias}."plusOnesCame", ${alias}."plusOnes") END`,

@@ -139,6 +139,7 @@ async function lockPersonOfWalkIn(
 ): Promise<{ person?: Person; addressOwner?: string }> {
   if (!email || (!isOrganizer(actor) && !(await mayJoin(tx, email)))) return {}
 
+  // Someone with no name yet could be anyone.
   const addressOwner = await readNameOfAddress(tx, email)
   if (addressOwner !== null && !isSameName(addressOwner, name)) return { addressOwner }
 

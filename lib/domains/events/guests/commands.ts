@@ -57,7 +57,7 @@ async function withLockedGuest(
 }
 
 /** Refuses what adding a guest would silently drop: another name, or more plus-ones for someone who has an RSVP. */
-function checkNothingIsDropped(
+function checkNameAndPlusOnesMatch(
   typed: { name: string } & SeatChoices,
   knownName: string,
   rsvp: Rsvp | null,
@@ -99,7 +99,7 @@ export async function addGuest(
     if (!seats) return noSuchEvent()
     const before = await readChangedGuest(tx, eventId, person)
     const rsvp = await store.findRsvp(tx, eventId, person.id)
-    const checked = checksName ? checkNothingIsDropped(guest, knownName ?? person.name, rsvp) : ok(null)
+    const checked = checksName ? checkNameAndPlusOnesMatch(guest, knownName ?? person.name, rsvp) : ok(null)
     if (!checked.ok) return checked
 
     const { mode, plusOnes } = guest

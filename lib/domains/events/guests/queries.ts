@@ -65,18 +65,18 @@ export async function getPeopleOfFilter(
   if (!event.ok) return event
 
   const guests: ManagedGuest[] = []
-  const plusOnesOf: string[] = []
+  const guestsOfPlusOnesApart: string[] = []
   for (const { isCounted, countedPlusOnes, ...guest } of await store.listCountedParties(eventId, actor, show)) {
     const plusOnes = isCounted ? Math.min(countedPlusOnes, guest.plusOnes - guest.plusOnesAtHome) : 0
     if (isCounted) guests.push({ ...guest, plusOnes })
-    plusOnesOf.push(...Array<string>(countedPlusOnes - plusOnes).fill(guestDisplayName(guest)))
+    guestsOfPlusOnesApart.push(...Array<string>(countedPlusOnes - plusOnes).fill(guestDisplayName(guest)))
   }
 
   return ok({
     slug: event.value.slug,
     questions: questionsOf(event.value),
     guests: await withEarlierAnswers(event.value, guests),
-    plusOnesOf,
+    guestsOfPlusOnesApart,
     walkIns: includesWalkIns(show) ? await listWalkIns(eventId) : [],
   })
 }

@@ -86,7 +86,7 @@ export type PeopleOfFilter = {
   questions: readonly Question[]
   guests: readonly ManagedGuest[]
   /** The guest's name for each plus-one who isn't with them, and so isn't among their `plusOnes`. */
-  plusOnesOf: readonly string[]
+  guestsOfPlusOnesApart: readonly string[]
   /** Those who came without an RSVP or email address. */
   walkIns: readonly { name: string; cameAt: Date }[]
 }

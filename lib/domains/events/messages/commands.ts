@@ -47,21 +47,21 @@ function isRepeatedSendRequest(
 
 /**
  * Like `saveOrSendMessage`, but sends only what the button named. Without scripts, its date and number of people don't
- * follow the fields. Then this saves the message and returns `needsPreview`, so that the organizer gets a true button.
+ * follow the fields. Then this saves the message and returns `isButtonOutdated`, so that the organizer gets a true button.
  */
 export async function saveOrSendMessageByButton(
   actor: Actor,
   input: MessageInput,
-): Promise<Result<{ needsPreview: boolean }>> {
+): Promise<Result<{ isButtonOutdated: boolean }>> {
   if (!isOrganizer(actor)) return eventEditRefusal()
 
   const saved = await store.findMessage(input.id)
   const hasOtherPeople = input.buttonHasCount === true && saved?.audience.join() !== encodeAudience(input).join()
   const hasOtherDate = input.buttonDate !== undefined && input.buttonDate !== (input.date ?? '')
-  const needsPreview = input.intent === 'send' && (hasOtherDate || hasOtherPeople)
+  const isButtonOutdated = input.intent === 'send' && (hasOtherDate || hasOtherPeople)
 
-  const done = await saveOrSendMessage(actor, needsPreview ? { ...input, intent: 'save' } : input)
-  return done.ok ? ok({ needsPreview }) : done
+  const done = await saveOrSendMessage(actor, isButtonOutdated ? { ...input, intent: 'save' } : input)
+  return done.ok ? ok({ isButtonOutdated }) : done
 }
 
 /** Saves a message, and with `send` also sends it, but only once. `try` only emails it to the organizer. */

@@ -30,8 +30,8 @@ import { resolveRsvpLink } from './commands.ts'
 import { batchRsvpsByEvent } from './commands-batch-by-event.ts'
 import { changePlusOnes } from './commands-guest-changes.ts'
 import {
-  type GuestCall,
   type GuestNameInput,
+  type LinkAction,
   type LinkContext,
   noSession,
   type RsvpActionResult,
@@ -249,7 +249,7 @@ async function finishGuest(
 /** Decides what becomes of a request's topic. One that isn't posted or held stays unposted, and never costs the seat. */
 async function postOrKeepTopic(
   tx: Tx,
-  call: GuestCall,
+  call: LinkAction,
   { input, request, person, isNewPerson, topics }: SeatedAttempt,
 ): Promise<Pick<RsvpActionResult, 'topic' | 'topicRefused'>> {
   const { topic = request.topic } = input

@@ -38,9 +38,9 @@ export type GuestNameInput = NameChoiceInput & { name?: string | undefined }
 export type GuestTopicInput = Partial<Record<'topic' | 'replaces' | 'id', string | undefined>>
 
 /** An action for a locked person. `role` is a privileged one, and `signsIn` whether the action signs the visitor in. */
-export type GuestCall = { actor: Actor; person: Person; eventId: string; role: boolean; signsIn: boolean }
+export type LinkAction = { actor: Actor; person: Person; eventId: string; role: boolean; signsIn: boolean }
 
-function checkMayActForGuest({ actor, person, role, signsIn }: GuestCall): Result<null> {
+function checkMayActForGuest({ actor, person, role, signsIn }: LinkAction): Result<null> {
   const isTheirs = isSignedInAs(actor, person.id)
   if (mayLinkActForGuest({ hasRole: role, hasSignedIn: person.hasSignedIn, isTheirs, signsIn })) return ok(null)
 
@@ -48,7 +48,7 @@ function checkMayActForGuest({ actor, person, role, signsIn }: GuestCall): Resul
 }
 
 /** Saves a guest's name and consent to be named, if the link's holder may act for them. Returns the renamed person. */
-export async function saveGuestName(tx: Tx, call: GuestCall, input: GuestNameInput): Promise<Result<Person>> {
+export async function saveGuestName(tx: Tx, call: LinkAction, input: GuestNameInput): Promise<Result<Person>> {
   const { person, eventId } = call
   const { name = person.name } = input
   const { named, alwaysNamed } = nameChangesOf(input)
@@ -64,10 +64,13 @@ export async function saveGuestName(tx: Tx, call: GuestCall, input: GuestNameInp
   return ok({ ...person, name })
 }
 
-/** Posts a guest's topic or holds it for approval, if the link's holder may act for them. A refusal changes nothing. */
+/**
+ * Posts a guest's topic or holds it for approval, in place of the unposted one that it `replaces`, if the link's holder
+ * may act for them. A refusal changes nothing.
+ */
 export async function saveGuestTopic(
   tx: Tx,
-  call: GuestCall,
+  call: LinkAction,
   { topic, replaces, id }: GuestTopicInput,
   board: GuestTopics,
 ): Promise<Result<null>> {
@@ -92,7 +95,7 @@ export async function saveGuestTopic(
 
 async function postOrHold(
   tx: Tx,
-  { actor, person }: GuestCall,
+  { actor, person }: LinkAction,
   { rsvp, ...topic }: { rsvp: Rsvp; title: string; id: string | undefined },
   board: GuestTopics,
 ): Promise<Result<unknown>> {

@@ -145,14 +145,14 @@ describe('a private board that no one closed', () => {
 
 it('shows a moderator only the name that they typed beside a member’s address', async () => {
   const { id } = await running({})
-  const [mo, zora] = [await aMember('Mo'), await aMember('Zora')]
+  const [mo, zora] = [await aMember('Mo'), await aMember('Zora Private')]
   await db().eventModerator.create({ data: { eventId: id, personId: mo.personId } })
   const moderator = actorOf(mo, 'member')
-  accepted(await addWalkIn(moderator, id, { id: newId(), name: 'ZORA', email: `${zora.personId}@example.org` }))
-  expect((await getLatestGuests(moderator, id)).names).toEqual(['ZORA'])
-  expect((await getBoardPrivacyInfo(moderator, id))?.names).toEqual(['Mo', 'ZORA'])
+  accepted(await addWalkIn(moderator, id, { id: newId(), name: 'Zora', email: `${zora.personId}@example.org` }))
+  expect((await getLatestGuests(moderator, id)).names).toEqual(['Zora'])
+  expect((await getBoardPrivacyInfo(moderator, id))?.names).toEqual(['Mo', 'Zora'])
   const organizer = actorOf(await aMember('Olga', 'organizer'), 'organizer')
-  expect((await getBoardPrivacyInfo(organizer, id))?.names.toSorted()).toEqual(['Mo', 'ZORA', 'Zora'])
+  expect((await getBoardPrivacyInfo(organizer, id))?.names.toSorted()).toEqual(['Mo', 'Zora', 'Zora Private'])
 })
 
 describe('a copy', () => {

@@ -16,7 +16,7 @@ import { blockPerson } from '#domains/organize/commands-block-person'
 import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { aTopic } from '#tests/integration/support/board'
+import { aGuest, aTopic } from '#tests/integration/support/board'
 import { queued } from '#tests/integration/support/mails'
 import { runDueJobs } from '#tests/support/community/due-jobs'
 import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/community/factories'
@@ -149,6 +149,17 @@ it('gives a removed guest who is added again a seat, but no check-in', async () 
   valued(await addGuest(olga, event.id, ana))
 
   expect(await counts()).toBe('4 going, 1 here, 3 not; 1 of 4 here; 1 in all')
+})
+
+it('doesn’t count a removed guest where the board has more people than the door, also if they go on using it', async () => {
+  const { event, olga, ana, bo, propose, counts } = await anEvening()
+  valued(await removeGuest(olga, event.id, ana.id))
+  await runDueJobs()
+  for (const guest of [ana, bo]) await propose(guest)
+  for (const name of ['Di', 'Ed']) await aTopic(await aGuest(event.id, name), event.id)
+
+  // Bo, Di and Ed. Cy may be one of the last two.
+  expect(await counts()).toContain('; 3 in all')
 })
 
 it('keeps the check-in of a guest who cancels after the start', async () => {

@@ -246,18 +246,18 @@ describe('the door', () => {
 
   it('does not tell a moderator or host whose email address they typed', async () => {
     const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent(inHours(1))]
-    const [mo, guest, absent] = [await aMember('Mo'), await aMember('Gus'), await aMember('Private')]
+    const [mo, guest, absent] = [await aMember('Mo'), await aMember('Gus'), await aMember('Pia Private')]
     valued(await assignRole(olga, event.id, { role: 'moderator', email: mo.email }))
     valued(await rsvpAsMember(guest, event.id))
-    valued(await addWalkIn(mo, event.id, { id: newId(), name: 'Typed', email: absent.email }))
+    valued(await addWalkIn(mo, event.id, { id: newId(), name: 'Pia', email: absent.email }))
     valued(await addWalkIn(mo, event.id, { id: newId(), name: 'Other', email: guest.email }))
     const here = async (viewer: Member) =>
       valued(await getCheckInList(viewer, event.id)).guests.flatMap(({ name, came }) => (came ? name : []))
-    expect(await here(mo)).toEqual(['Other', 'Typed'])
-    expect(await here(olga)).toEqual(['Other', 'Typed'])
+    expect(await here(mo)).toEqual(['Other', 'Pia'])
+    expect(await here(olga)).toEqual(['Other', 'Pia Private'])
     expect(valued(await getGuests(mo, event.id, guestListQuery.parse({ q: 'Private' }))).found).toBe(0)
-    valued(await addWalkIn(mo, event.id, { id: newId(), name: 'gus', email: guest.email }))
-    expect(await here(mo)).toEqual(['Gus', 'Other', 'Typed'])
+    valued(await addWalkIn(mo, event.id, { id: newId(), name: 'Gus Grant', email: guest.email }))
+    expect(await here(mo)).toEqual(['Gus', 'Other', 'Pia'])
   })
 })
 

@@ -236,7 +236,7 @@ it('is only saved if its button named another time than its fields', async () =>
   const message = aMessage(event, { going: true })
   valued(await saveOrSendMessage(olga, message))
   const press = async (revision: number, fields: object) =>
-    valued(await saveOrSendMessageByButton(olga, { ...message, intent: 'send', revision, ...fields })).needsPreview
+    valued(await saveOrSendMessageByButton(olga, { ...message, intent: 'send', revision, ...fields })).isButtonOutdated
 
   expect(await press(1, { buttonDate: date })).toBe(true)
   expect(await press(2, { buttonDate: '', date, time: '09:30' })).toBe(true)

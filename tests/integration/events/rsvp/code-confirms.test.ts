@@ -14,7 +14,6 @@ import { hasCodeCookie } from '#lib/http/code-cookie'
 import { readDraft } from '#lib/http/form-drafts'
 import { closeRateLimiters } from '#lib/http/rate-limits'
 import { readSentTopic } from '#lib/http/sent-topic'
-import { newId } from '#lib/ids'
 import { hourMs } from '#lib/time/lengths'
 import { accepted, aGuest, aTopic, run } from '#tests/integration/support/board'
 import { changeAddress } from '#tests/integration/support/change-address'
@@ -107,7 +106,7 @@ it('remembers a guest who sends the code again because its answer was lost', asy
   expect(browser.isSignedIn()).toBe(false)
 })
 
-it('shows only the topic that the board got, if a form is corrected and sent again', async () => {
+it('shows the topic that the board got last, if a form is corrected and sent again', async () => {
   const browser = aBrowser()
   const event = await anEvent({ chathamHouse: true })
   const { token } = await browser.sendForm(event)
@@ -118,10 +117,9 @@ it('shows only the topic that the board got, if a form is corrected and sent aga
   for (const topic of ['Clock skwe', 'Clock skew']) await press({ action: 'confirm', topic })
   expect([await topicTitles(), await shown()]).toEqual([['Clock skwe'], { title: 'Clock skwe', isOnBoard: true }])
 
-  const id = newId()
-  for (const topic of ['Laeses', 'Leases']) await press({ action: 'change', id, topic })
-  expect((await topicTitles()).sort()).toEqual(['Clock skwe', 'Laeses'])
-  expect(await shown()).toBeNull()
+  for (const topic of ['Laeses', 'Leases']) await press({ action: 'change', topic })
+  expect((await topicTitles()).sort()).toEqual(['Clock skwe', 'Laeses', 'Leases'])
+  expect(await shown()).toEqual({ title: 'Leases', isOnBoard: true })
 })
 
 it('asks an organizer where one approves', async () => {

@@ -108,7 +108,7 @@ describe('Confirm', () => {
     expect([await onBoard(), await inFields(token)]).toEqual([[], ['Leases']])
   })
 
-  it('doesn’t show in the form of the browser that sent it', async () => {
+  it('leaves the sender’s form with the topic as it was typed', async () => {
     const event = await anEvent()
     const link = await ask(event, 'Leases')
     await db().rsvpRequest.updateMany({ data: { browser: browserKeyOf('sender') } })

@@ -65,7 +65,7 @@ describe('turning a name down', () => {
   it('outlasts signing in and starting over, but not a postponed event', () => {
     const merged = act(withoutAna(), site, { type: 'claim-guest', guestId: 'ana', personId: 'person-di', name: 'Di' })
     expect(waiting(merged)).toEqual(['cy'])
-    expect(logOf(merged, 'moderator')).toEqual(['Mo didn’t let Di read the notes'])
+    expect(logOf(merged, 'moderator')).toEqual(['Mo turned down Di, who waited to read the notes'])
 
     const again = act(act(withoutAna(), mo, close), { ...mo, meeting: eventTomorrow }, { type: 'start-over' })
     expect(waiting(attended(again))).toEqual(['cy', 'di'])
@@ -78,7 +78,7 @@ describe('the log', () => {
 
   it('tells moderators who was let in or turned down, and by whom', () => {
     expect(logOf(answered(), 'moderator')).toEqual([
-      'Mo didn’t let Ana read the notes',
+      'Mo turned down Ana, who waited to read the notes',
       'Bo let Cy and Di read the notes',
     ])
   })
@@ -88,7 +88,7 @@ describe('the log', () => {
     expect(JSON.stringify(acts)).not.toMatch(/"(ana|bo|cy|di|mo)"/)
     expect(JSON.stringify(people)).not.toContain('turnedDown')
     expect(logOf(answered(), kind)).toEqual([
-      'A moderator didn’t let someone read the notes',
+      'A moderator turned down someone, who waited to read the notes',
       'Someone let people read the notes',
     ])
   })

@@ -272,11 +272,14 @@ describe('after any history', () => {
       lines: shown(new Map([...board.lines].filter(([id, { topicId }]) => topicId !== null && id !== answerId))),
     })
     await always(({ before, after, command, by }) => {
-      if (
-        before.stage !== 'closed' ||
-        ['forget', 'remove-participant', 'undo', 'reopen', 'start-over'].includes(command.type)
-      )
+      if (before.stage !== 'closed' || ['forget', 'undo', 'reopen', 'start-over'].includes(command.type)) return
+      // Removing someone's texts may separate merged topics. Otherwise, only their own votes go.
+      if (command.type === 'remove-participant') {
+        const othersOf = ({ ballots }: Board) => [...ballots].filter(([id]) => id !== command.participantId)
+        if (!command.words) expect([othersOf(after), after.lines]).toEqual([othersOf(before), before.lines])
         return
+      }
+
       const aboutPeople = [
         'rename',
         'change-name',

@@ -59,9 +59,9 @@ describe('an action', () => {
 })
 
 it('lets its author edit and remove a note, and a moderator hide and remove it', () => {
-  expect(wordsOf(sheet(add({}), 'ana'))).toBe('Action Buy some No owner yet Edit Remove…')
-  expect(wordsOf(sheet(add({}), 'mo'))).toBe('Action Buy some No owner yet Hide Remove…')
-  expect(wordsOf(sheet(add({}), 'bo'))).toBe('Action Buy some No owner yet')
+  expect(wordsOf(sheet(add({}), 'ana'))).toBe('Action Buy some No owner yet Added by Ana Edit Remove…')
+  expect(wordsOf(sheet(add({}), 'mo'))).toBe('Action Buy some No owner yet Added by Ana Hide Remove…')
+  expect(wordsOf(sheet(add({}), 'bo'))).toBe('Action Buy some No owner yet Added by Ana')
 })
 
 it('disappears if a moderator removes the line', () => {
