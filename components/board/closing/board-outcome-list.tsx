@@ -6,6 +6,8 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { noteKindLabels } from '#components/board/parts/labels-and-formatting.ts'
 import { TextWithLinks } from '#components/board/parts/text-with-links.tsx'
 import { OwnerAndDueDateLabel } from '#components/board/topics/action-owner-and-due.tsx'
+import { isOwnLine } from '#components/board/topics/own-line.ts'
+import { NoteMoreButton } from '#components/board/topics/topic-note-list.tsx'
 import { Card } from '#components/ui/card.tsx'
 import type { Id } from '#domains/board/model/state'
 import { takeawaysOf } from '#domains/board/view/takeaways'
@@ -46,6 +48,7 @@ function outcomesOf(view: BoardView): LineView[] {
 function OutcomeLine({ line }: { line: LineView }): ReactNode {
   const { kind, text, topicId } = line
   const topic = useBoard(({ index }) => index.topics.get(topicId))
+  const isOwn = useBoard((state) => isOwnLine(state, line))
   const about = topic?.hidden ? null : topic?.title
   return (
     <li>
@@ -58,9 +61,13 @@ function OutcomeLine({ line }: { line: LineView }): ReactNode {
           </span>
         ) : null}
       </p>
-      <p dir={directionOf(text)}>
-        <TextWithLinks text={text} /> {kind === 'action' ? <OwnerAndDueDateLabel line={line} /> : null}
-      </p>
+      <div className="flex items-center justify-between">
+        <p dir={directionOf(text)} className="min-w-0 flex-1">
+          <TextWithLinks text={text} /> {kind === 'action' ? <OwnerAndDueDateLabel line={line} /> : null}
+        </p>
+        {/* So that its writer can still give it an owner. */}
+        {kind === 'action' && isOwn ? <NoteMoreButton line={line} /> : null}
+      </div>
     </li>
   )
 }

@@ -95,5 +95,7 @@ function reasonOf(state: BoardState, text: TypedText): string | undefined {
 
 /** Only the server knows which lines the notes have. It refuses the edit again until that line is taken back. */
 function isFixedByNotes({ me }: BoardState, { command, refusal }: TypedText): boolean {
+  if (refusal?.code === 'in-saved-notes') return true
+
   return refusal?.code === 'in-the-notes' && (command.type !== 'set-takeaway' || me?.takeaway !== undefined)
 }

@@ -2,6 +2,7 @@
 
 import { Pencil, Trash2 } from 'lucide'
 import type { ReactNode } from 'react'
+import { mayWriteTakeaway } from '#components/board/closing/closed-board.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { DialogRequest } from '#components/board/parts/dialog-context.ts'
 import { useBoardEvent } from '#components/board/parts/event-context.tsx'
@@ -28,7 +29,7 @@ export function NoteSheet({ lineId }: { lineId: Id }): ReactNode {
   const { pageTime } = useBoardLive()
   const mine = useBoard((state) => line !== undefined && isOwnLine(state, line))
   const author = useBoard(({ index }) => index.people.get(line?.authorId ?? '')?.name)
-  const mayWrite = useBoard(mayWriteNotes)
+  const mayWrite = useBoard((state) => mayWriteNotes(state) || mayWriteTakeaway(state, pageTime))
   const mayRemove = useBoard((state) => line !== undefined && mayRemoveLine(state, line, pageTime))
   if (!line) return <p>{t('This is no longer on the board.')}</p>
 

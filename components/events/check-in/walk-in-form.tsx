@@ -94,6 +94,12 @@ export function WalkInForm({ opens, missing, remarks, add, undo }: Props): React
           </div>
         </form>
       </details>
+      {/* Remarks come first, since a phone has room for only one notice below the form. */}
+      {remarks.map((remark) => (
+        <Notice key={remark.id} tone="warning" title={<bdi>{remark.name}</bdi>}>
+          {remarkText(remark)}
+        </Notice>
+      ))}
       {last && !remarks.some(({ id, wasHere }) => id === last.id && wasHere) ? (
         <Notice tone="success" title={<bdi>{last.name}</bdi>}>
           <span className="flex flex-wrap items-center gap-3">
@@ -112,11 +118,6 @@ export function WalkInForm({ opens, missing, remarks, add, undo }: Props): React
           </span>
         </Notice>
       ) : null}
-      {remarks.map((remark) => (
-        <Notice key={remark.id} tone="warning" title={<bdi>{remark.name}</bdi>}>
-          {remarkText(remark)}
-        </Notice>
-      ))}
     </div>
   )
 }

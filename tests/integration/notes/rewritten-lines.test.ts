@@ -139,3 +139,17 @@ it.each([
   expect(codeOf(await run(zora.claim, eventId, edit))).toBe('in-the-notes')
   expect(await draft()).toBe(before)
 })
+
+it('gives an action its owner after the closing, until someone has saved the notes', async () => {
+  const { eventId, zora, noteId, send, edit, draft } = await aDraftWithTypos()
+  const { id: ownerId } = await db().participant.findFirstOrThrow({ where: { personId: zora.personId } })
+  const action = { type: 'edit-line', lineId: noteId, kind: 'action', text: 'Dry the cellar' } as const
+
+  await send({ ...action, ownerId }, zora)
+  expect(await draft()).toContain('- Dry the cellar (Zora')
+
+  await edit((markdown) => `${markdown}\nThanks, all`)
+  expect(codeOf(await run(zora.claim, eventId, { ...action, ownerId: null }))).toBe('in-saved-notes')
+  await send({ ...action, text: 'Air the cellar' }, zora)
+  expect(await draft()).toContain('- Air the cellar (Zora')
+})

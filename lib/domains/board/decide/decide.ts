@@ -54,7 +54,7 @@ import {
   topicStartedEventOf,
   withoutUnavailableNextTopic,
 } from './discussion.ts'
-import { editLine, editTopic, rewritesLineIn } from './edits.ts'
+import { checkNotesFollow, editLine, editTopic, type TakenLineIds } from './edits.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { idsToLetIn, letIn, recordArrival, turnDown } from './let-in.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withModeratorLogEntry } from './moderator-log.ts'
@@ -88,8 +88,7 @@ type ParticipantActor = {
   standIn?: ActingModeratorFacts
   sources?: Sources
   office?: ReadonlySet<Id>
-  /** The lines that shared or published notes have taken. */
-  idsWithReaders?: ReadonlySet<Id> | undefined
+  takenLineIds?: TakenLineIds | undefined
   /** The sender's browser, if they are known only by their seat. */
   seatBrowser?: string | null
   byRsvpLink?: boolean
@@ -138,7 +137,8 @@ function decideParticipantCommand(
   if (refusedByServer) return refuse(refusedByServer)
 
   const events = eventsOfAcceptedCommand(known, command, by, at)
-  if (events.some((event) => rewritesLineIn(by.idsWithReaders, board, event))) return refuse('in-the-notes')
+  const [notFollowed] = events.flatMap((event) => checkNotesFollow(board, event, by.takenLineIds) ?? [])
+  if (notFollowed) return refuse(notFollowed)
 
   const exceedsRole =
     isOnlyActingModerator(known, by.id) &&

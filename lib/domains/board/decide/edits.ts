@@ -1,4 +1,5 @@
 import type { BoardEvent } from '#domains/board/model/board-events'
+import type { RefusalCode } from '#domains/board/model/refusals'
 import type { BoardCommand } from '#domains/board/model/schema'
 import type { Board, Id } from '#domains/board/model/state'
 import { editedTextOf } from '#domains/board/rules/after-meeting'
@@ -23,6 +24,16 @@ export function editLine(board: Board, command: CommandOf<'edit-line'>, at: numb
   return [{ type: 'line-edited', lineId, kind, text, ...(ownerId && { ownerId }), ...(due && { due }), at }]
 }
 
-export function rewritesLineIn(ids: ReadonlySet<Id> | undefined, board: Board, event: BoardEvent): boolean {
-  return event.type === 'line-edited' && !!ids?.has(event.lineId) && board.lines.get(event.lineId)?.text !== event.text
+/** The lines that the meeting's notes have taken: once someone has saved those, and once they are shared or published. */
+export type TakenLineIds = { saved: ReadonlySet<Id>; withReaders: ReadonlySet<Id> }
+
+/** Refuses an edit that the notes wouldn't follow. A saved draft takes a line's new words, but no other kind, owner or date. */
+export function checkNotesFollow(board: Board, event: BoardEvent, taken: TakenLineIds | undefined): RefusalCode | null {
+  const line = event.type === 'line-edited' && board.lines.get(event.lineId)
+  if (!line || !taken) return null
+  if (taken.withReaders.has(line.id) && line.text !== event.text) return 'in-the-notes'
+
+  const { kind, ownerId = null, due = null } = event
+  const changesMoreThanWords = kind !== line.kind || ownerId !== line.ownerId || due !== line.due
+  return board.stage === 'closed' && taken.saved.has(line.id) && changesMoreThanWords ? 'in-saved-notes' : null
 }

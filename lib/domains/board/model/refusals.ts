@@ -84,6 +84,7 @@ export const refusalMessages = perLanguage(
       'not-introduced': ['conflict', t('No one has offered to introduce this topic.')],
 
       'hidden-by-moderator': ['conflict', t('A moderator hid this, so you can’t change it.')],
+      'in-saved-notes': ['conflict', t('The event’s notes already have this. Ask an organizer to change it there.')],
       'in-the-notes': [
         'conflict',
         t('The notes are already out, so you can’t change this. You can still take it back.'),

@@ -318,7 +318,9 @@ export const boardCommand = z.discriminatedUnion(
       .strictObject({ id, lineId: id, type: z.literal('edit-line'), kind: lineKind, text: lineText, ...assigned })
       .refine(linkHasUrl, MISSING_URL)
       .refine(onlyActionsAreAssigned, NOT_AN_ACTION)
-      .describe('An action keeps its `ownerId` and `due` if they are left out. Null clears them.'),
+      .describe(
+        'An action keeps its `ownerId` and `due` if they are left out. Null clears them. Also works for a day after closing.',
+      ),
     z.strictObject({ id, lineId: id, type: z.literal('remove-line') }),
 
     z

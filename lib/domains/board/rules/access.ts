@@ -104,7 +104,7 @@ const ACCESS = {
   'call-on': { by: 'table' },
 
   'add-line': { by: 'participants', closed: true },
-  'edit-line': { by: 'participants', locksEvent: true },
+  'edit-line': { by: 'participants', closed: true, locksEvent: true },
   'remove-line': { by: 'participants', closed: true, resting: true, locksEvent: true },
 
   // Only for those who read private notes: onlookers.ts checks that.

@@ -8,7 +8,7 @@ import { checkNotHidden } from './timebox.ts'
 /** How long a meeting can be rated after its board closed, in ms. */
 export const RATING_PERIOD_MS = 7 * dayMs
 
-/** How long after closing people can add a note, and add or change a takeaway, in ms. */
+/** How long after closing people can add or change a note or a takeaway, in ms. */
 export const CLOSING_ROUND_MS = dayMs
 
 /** Whether a topic remains for the next meeting: it was not discussed, merged or removed. */
@@ -66,6 +66,11 @@ export function checkRateMeeting(board: Closing, now: Instant): RefusalCode | nu
 
 export function checkClosingRoundOpen(board: Closing, now: Instant): RefusalCode | null {
   return checkBoardClosedRecently(board, now, CLOSING_ROUND_MS, 'closing-round-over')
+}
+
+/** A note from the last minute may arrive after the closing, so a board takes notes for as long as takeaways. */
+export function checkTakesNotes(board: Closing, now: Instant): RefusalCode | null {
+  return board.stage === 'closed' ? checkClosingRoundOpen(board, now) : null
 }
 
 export function checkSetTakeaway(situation: Situation, now: Instant): RefusalCode | null {

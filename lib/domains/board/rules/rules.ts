@@ -7,12 +7,12 @@ import { accessTo } from './access.ts'
 import {
   checkAddTopicTakeaway,
   checkChangeOwnTakeaway,
-  checkClosingRoundOpen,
   checkDropOrCarryOverTopic,
   checkRateMeeting,
   checkRemoveLineAfterClosing,
   checkRoomForLine,
   checkSetTakeaway,
+  checkTakesNotes,
   editsOnlyTitle,
   isUndiscussedTopic,
 } from './after-meeting.ts'
@@ -167,7 +167,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'add-line':
       return checkAddLine(situation, command, now)
     case 'edit-line':
-      return checkChangeLine(situation, command)
+      return checkEditLine(situation, command, now)
     case 'remove-line':
       return checkRemoveLine(situation, command, now)
 
@@ -209,9 +209,8 @@ function checkPropose({ proposing, me, shown }: Situation): RefusalCode | null {
 
 type LineCommand<T> = Extract<BoardCommand, { type: T }>
 
-/** A note from the last minute may arrive after the closing, so the board takes one for as long as a takeaway. */
 function checkAddLine(situation: Situation, command: LineCommand<'add-line'>, now: Instant): RefusalCode | null {
-  const tooLate = situation.stage === 'closed' ? checkClosingRoundOpen(situation, now) : null
+  const tooLate = checkTakesNotes(situation, now)
   if (tooLate) return tooLate
   if (!situation.topic(command.topicId)) return 'no-such-topic'
 
@@ -297,6 +296,10 @@ function checkUndo(situation: Situation, actId: Id): RefusalCode | null {
   if (table) return checkControlsTable(situation, table)
   if (lastAct === actId) return me?.moderator ? null : 'not-moderator'
   return stage === 'closed' ? 'board-closed' : 'not-the-last-act'
+}
+
+function checkEditLine(situation: Situation, command: LineCommand<'edit-line'>, now: Instant): RefusalCode | null {
+  return checkTakesNotes(situation, now) ?? checkChangeLine(situation, command)
 }
 
 function checkRemoveLine(situation: Situation, command: LineCommand<'remove-line'>, now: Instant): RefusalCode | null {

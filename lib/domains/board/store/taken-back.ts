@@ -1,3 +1,4 @@
+import type { TakenLineIds } from '#domains/board/decide/edits'
 import { diffMaps } from '#domains/board/model/immutable-maps'
 import type { Board, Id } from '#domains/board/model/state'
 import type { Tx } from '#lib/db/client'
@@ -27,10 +28,10 @@ export async function saveTakenBackTexts(tx: Tx, boardId: Id, before: Board, aft
     UPDATE "Notes" SET "takenBack" = "takenBack" || ${entries}::text[] WHERE "eventId" = ${boardId}::uuid`
 }
 
-/** The items that shared or published notes have taken. */
-export async function readIdsWithReaders(tx: Tx, boardId: Id): Promise<ReadonlySet<Id>> {
-  const [notes] = await tx.$queryRaw<{ ids: Id[] }[]>`
-    SELECT notes_taken_ids(n)::text[] AS "ids" FROM "Notes" n
-     WHERE "eventId" = ${boardId}::uuid AND notes_are_shared_or_published(n)`
-  return new Set(notes?.ids)
+export async function readTakenLineIds(tx: Tx, boardId: Id): Promise<TakenLineIds> {
+  const [notes] = await tx.$queryRaw<{ ids: Id[]; hasReaders: boolean }[]>`
+    SELECT notes_taken_ids(n)::text[] AS "ids", notes_are_shared_or_published(n) AS "hasReaders" FROM "Notes" n
+     WHERE "eventId" = ${boardId}::uuid AND (NOT "fromBoard" OR notes_are_shared_or_published(n))`
+
+  return { saved: new Set(notes?.ids), withReaders: new Set(notes?.hasReaders ? notes.ids : []) }
 }

@@ -1,6 +1,7 @@
 import { type Claim, newSeatBrowser, senderKeyOf } from '#domains/board/context/guest-cookie'
 import { clearEarlyAttendance, markAttended } from '#domains/board/decide/attendance'
 import { applyEvents, type BoardActor, decide } from '#domains/board/decide/decide'
+import type { TakenLineIds } from '#domains/board/decide/edits'
 import { hideEarlyVoteCounts } from '#domains/board/decide/hidden-votes'
 import { type Arrival, recordArrival } from '#domains/board/decide/let-in'
 import { findGuestToMerge, markBoardOpened, type SystemCommand } from '#domains/board/decide/people'
@@ -47,13 +48,12 @@ import { admittedIdentityOf, attendeeOf, seatBrowserOf } from './identity-of-cla
 /**
  * Facts that only some commands need. `awayMs`: how long no moderator has been connected (null before the meeting).
  * `office`: the organizers and the event's moderators. `room`: the participants who count for a quorum.
- * `idsWithReaders`: the lines that shared or published notes have taken.
  */
 type ExtraFacts = {
   awayMs?: number | null
   office?: ReadonlySet<Id>
   room?: readonly Id[]
-  idsWithReaders?: ReadonlySet<Id>
+  takenLineIds?: TakenLineIds
 }
 
 type JoinRequest = Extract<BoardRequest, { type: 'join' }>
@@ -168,7 +168,7 @@ export class CommandBatch {
       started: this.#started,
       meeting: this.#meeting,
       sources: this.#sources,
-      idsWithReaders: this.#extraFacts.idsWithReaders,
+      takenLineIds: this.#extraFacts.takenLineIds,
     }
 
     const isAnonymous = addsAnonymousTopic(command, who, this.#sources)

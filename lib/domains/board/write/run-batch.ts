@@ -14,7 +14,7 @@ import {
   readQuorumParticipants,
   tryLockBoard,
 } from '#domains/board/store/read'
-import { readIdsWithReaders, saveTakenBackTexts } from '#domains/board/store/taken-back'
+import { readTakenLineIds, saveTakenBackTexts } from '#domains/board/store/taken-back'
 import { type CommandLogEntry, saveBoard } from '#domains/board/store/write'
 import { lockEvent } from '#domains/events/store'
 import { createBoardIfMissing } from '#domains/site/store-create-board'
@@ -60,7 +60,7 @@ export async function runCommandBatch(
     ...(timeUp && { room: await readQuorumParticipants(tx, boardId, participantsConnectedLocally(boardId)) }),
     ...(hasCommand('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
     ...(hasCommand('remove-participant') && { office: await readEventModerators(tx, boardId) }),
-    ...(['set-takeaway', 'edit-line'].some(hasCommand) && { idsWithReaders: await readIdsWithReaders(tx, boardId) }),
+    ...(['set-takeaway', 'edit-line'].some(hasCommand) && { takenLineIds: await readTakenLineIds(tx, boardId) }),
   })
 
   const refs = earlierTopicRefsOf(requests, found.board)

@@ -39,7 +39,7 @@ import {
   saveGuestTopic,
 } from './commands-name-and-topic.ts'
 import { findRsvpRequests, hasPrivilegedRole, markRsvpRequestsConfirmed } from './store.ts'
-import { keepUnpostedTopic } from './unposted-topics.ts'
+import { keepTopicsOfEarlierForms, keepUnpostedTopic } from './unposted-topics.ts'
 
 type ConfirmInput = GuestNameInput &
   OwnSeatChoices & { topic?: string | null | undefined } & {
@@ -105,13 +105,12 @@ async function confirmRsvpBatch(
   const matched = await matchRequests(tx, eventId, locked)
   if (!matched.ok) return matched
 
-  await unblockConfirmedAddresses(
-    tx,
-    matched.value.map(({ request }) => request),
-  )
+  const requests = matched.value.map(({ request }) => request)
+  await unblockConfirmedAddresses(tx, requests)
 
   const seated = await seatGuests(tx, seats, matched.value)
   if (!seated.ok) return seated
+  await keepTopicsOfEarlierForms(tx, eventId, requests)
 
   const resultsByEmail = new Map<string, RsvpActionResult>()
   const sessions: NewSession[] = []

@@ -1,8 +1,9 @@
+import { differsFromAccountName } from '#domains/events/rules'
 import { getSite } from '#domains/site/queries'
 import { type Actor, isSignedInAs } from '#lib/auth/actor'
 import { withoutSecretLinks } from '#lib/auth/replace-secret-links'
 import { db, type Tx } from '#lib/db/client'
-import type { Rsvp } from '#lib/db/generated/client'
+import type { Rsvp, RsvpRequest } from '#lib/db/generated/client'
 import { browserKeyOf } from './code.ts'
 
 // An unposted topic came with an RSVP, but isn't on the board and waits for no approval. The RSVP's page shows it in a field,
@@ -15,6 +16,26 @@ export async function keepUnpostedTopic(tx: Tx, requestId: string, title: string
     where: { id: requestId },
     data: { unpostedTopic: await withoutSecretLinks(tx, title) },
   })
+}
+
+/**
+ * Keeps the topics of earlier forms with the same address and name, whose emails will now go unused. Anyone could have
+ * sent those, so they aren't posted. In the same browser, the later form replaces the earlier.
+ */
+export async function keepTopicsOfEarlierForms(
+  tx: Tx,
+  eventId: string,
+  confirmed: readonly RsvpRequest[],
+): Promise<void> {
+  const emails = confirmed.map(({ email }) => email)
+  const where = { eventId, email: { in: emails }, confirmedAt: null, topic: { not: null } }
+
+  for (const form of await tx.rsvpRequest.findMany({ where })) {
+    const later = confirmed.find(({ email, createdAt }) => email === form.email && createdAt >= form.createdAt)
+    const isReplaced = form.browser !== null && form.browser === later?.browser
+    if (form.topic && later && !isReplaced && !differsFromAccountName(later, form.name))
+      await keepUnpostedTopic(tx, form.id, form.topic)
+  }
 }
 
 export async function forgetUnpostedTopic(tx: Tx, rsvp: RsvpOfEmail, title: string): Promise<void> {

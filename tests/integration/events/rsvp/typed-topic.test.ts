@@ -52,6 +52,19 @@ async function aSeat(event: Event, address = email): Promise<string> {
 }
 
 describe('Confirm', () => {
+  it('offers the topic of an earlier form under that name, unless the same browser has replaced it', async () => {
+    const event = await anEvent()
+    await ask(event, 'From the laptop')
+    await ask(event, 'By someone else', 'Eve')
+    for (const topic of ['Laeses', 'Leases']) await ask(event, topic)
+    await db().rsvpRequest.updateMany({ where: { topic: { in: ['Laeses', 'Leases'] } }, data: { browser: 'phone' } })
+    const { id } = await db().rsvpRequest.findFirstOrThrow({ where: { topic: 'Leases' } })
+    const link = linkOf(event, id, email)
+
+    await confirm(link)
+    expect([await onBoard(), await inFields(link)]).toEqual([['Leases'], ['From the laptop']])
+  })
+
   it('posts the request’s topic, unless its field was emptied', async () => {
     const event = await anEvent()
     const [kept, emptied] = [await ask(event, 'Leases'), await ask(event, 'Clocks')]

@@ -294,9 +294,10 @@ describe('after any history', () => {
         'note-cancellation',
       ].includes(command.type)
       const answerId = ['add-line', 'add-topic-takeaway'].includes(command.type) ? command.id : null
-      const line = command.type === 'remove-line' ? before.lines.get(command.lineId) : undefined
-      const takenBackId = line && 'id' in by && line.authorId === by.id ? line.id : null
-      if (!aboutPeople) expect(bare(after, answerId ?? takenBackId)).toEqual(bare(before, takenBackId))
+      const line =
+        command.type === 'remove-line' || command.type === 'edit-line' ? before.lines.get(command.lineId) : undefined
+      const ownLineId = line && 'id' in by && line.authorId === by.id ? line.id : null
+      if (!aboutPeople) expect(bare(after, answerId ?? ownLineId)).toEqual(bare(before, ownLineId))
 
       // A guest who signs in takes their ballot along, which must not change the result.
       if (command.type === 'claim-guest') expect(resultOf(after)).toEqual(resultOf(before))

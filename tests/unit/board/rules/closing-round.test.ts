@@ -84,12 +84,9 @@ describe('a topic’s takeaway on a closed board', () => {
     expect(answer(hidden, ana, remove)).toBe('hidden-by-moderator')
   })
 
-  it('can be hidden but not corrected, and does not keep the board from being reopened', () => {
+  it('can be hidden, and does not keep the board from being reopened', () => {
     const board = act(closed(), ana, green)
 
-    expect(answer(board, ana, { type: 'edit-line', lineId: 'green', kind: 'takeaway', text: 'Red' })).toBe(
-      'board-closed',
-    )
     expect(
       takeawaysOf(viewBoard(act(board, mo, { type: 'hide', what: 'line', targetId: 'green' }), 'moderator')).topics,
     ).toEqual([])

@@ -34,6 +34,15 @@ it('a late note joins a topic that was merged, or never reached', () => {
   expect(under(discussingTea())).toMatchObject([{ topicId: 'naps' }])
 })
 
+it('only its author can correct a note after the closing, and for as long', () => {
+  const closed = close(act(discussingTea(), ana, late))
+  const edit = { type: 'edit-line', lineId: 'late', kind: 'action', text: 'Read it', ownerId: 'ana' } as const
+
+  expect(act(closed, ana, edit, noon + CLOSING_ROUND_MS).lines.get('late')).toMatchObject({ ownerId: 'ana' })
+  expect(answer(closed, ana, edit, noon + CLOSING_ROUND_MS + 1)).toBe('closing-round-over')
+  expect(answer(closed, mo, edit)).toBe('not-yours')
+})
+
 it('someone who was removed adds no late note', () => {
   const removed = act(discussingTea(), mo, { type: 'remove-participant', participantId: 'ana' })
 

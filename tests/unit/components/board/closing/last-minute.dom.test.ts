@@ -7,6 +7,7 @@ import {
   dialog,
   field,
   fill,
+  find,
   focused,
   names,
   press,
@@ -175,6 +176,19 @@ it('asks who will do an action, and shows that person on its card, never its wri
   await press('Add')
 
   expect(texts('.stage-notes .line')).toEqual(['Action Boil water Bo', 'Action Buy cups No owner yet'])
+})
+
+it('lets the writer of an action without an owner take it on after the closing', async () => {
+  const { site } = await openBoard('ana', discussingTea())
+  await beginAction('Buy cups')
+  await press('Add')
+  await site.moderate(close)
+
+  await click(find('.outcomes button'))
+  await press(/^Edit/, 'Me', 'Save')
+
+  expect(texts('.outcomes li')).toEqual([expect.stringMatching(/Buy cups Ana/)])
+  expect(site.received).toEqual(['add-line', 'edit-line'])
 })
 
 it.each([
