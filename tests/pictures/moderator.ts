@@ -23,7 +23,8 @@ export async function takeDiscussion({ moderator, guests, read, send, skip }: Ro
   const topicId = (await read()).current?.topicId
   await send(guests.Jim, { type: 'add-line', topicId, kind: 'note', text: 'Start small, and measure first.' })
   await skip(40)
-  await send(guests.Ada, { type: 'add-line', topicId, kind: 'action', text: 'Ada shares her team’s checklist.' })
+  const ownerId = (await read()).people.find(({ name }) => name === 'Ada')?.id
+  await send(guests.Ada, { type: 'add-line', topicId, kind: 'action', text: 'Share our team’s checklist', ownerId })
   await reloadBoard(moderator, 1015)
   const notes = moderator.getByRole('heading', { name: /^Notes/ })
   return takePart('discussion', notes, moderator.getByRole('button', { name: 'Next topic' }))

@@ -11,6 +11,7 @@ import { textOfField, topicOfNote } from '#components/board/texts/text-homes.ts'
 import { BoardNoteForm } from '#components/board/topics/board-note-form.tsx'
 import { SavedElsewhere } from '#components/board/topics/saved-elsewhere.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { scrollIntoSight } from '#components/ui/scroll-into-sight.ts'
 import type { Id } from '#domains/board/model/state'
 import { t } from '#lib/translation/t'
 import { useMayWriteTakeaway } from './closing-round.tsx'
@@ -29,9 +30,6 @@ function begunNotesOf(state: BoardState): Begun[] {
   return begun.toSorted((a, b) => a.field.localeCompare(b.field))
 }
 
-/** The browser keeps the closing round in its place, which would push what appears above it out of sight. */
-const bringIntoView = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' })
-
 /** Lets someone finish the notes that they were typing when the board closed. */
 export function BegunNotes(): ReactNode {
   const typed = useBoard(begunNotesOf, hasSameJson)
@@ -47,7 +45,8 @@ export function BegunNotes(): ReactNode {
         <BegunNote key={note.field} note={note} onFocusChange={setFocused} onSaved={setSavedTo} />
       ))}
       {savedTo ? (
-        <div ref={bringIntoView} className="basis-full">
+        // The browser keeps the closing round in its place, which would push this out of sight.
+        <div ref={scrollIntoSight} className="basis-full">
           <SavedElsewhere topicId={savedTo} />
         </div>
       ) : null}

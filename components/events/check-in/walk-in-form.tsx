@@ -3,6 +3,7 @@ import { NewMemberHint } from '#components/people/new-member-hint.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { scrollIntoSight } from '#components/ui/scroll-into-sight.ts'
 import { useIsMembersOnly } from '#components/ui/site-access.tsx'
 import { maxWalkInNameLength, type WalkInInput } from '#domains/events/check-in/view'
 import { tooLongMessage } from '#lib/text/text-length'
@@ -94,11 +95,12 @@ export function WalkInForm({ opens, missing, remarks, add, undo }: Props): React
           </div>
         </form>
       </details>
-      {/* Remarks come first, since a phone has room for only one notice below the form. */}
       {remarks.map((remark) => (
-        <Notice key={remark.id} tone="warning" title={<bdi>{remark.name}</bdi>}>
-          {remarkText(remark)}
-        </Notice>
+        <div key={remark.id} ref={scrollIntoSight}>
+          <Notice tone="warning" title={<bdi>{remark.name}</bdi>}>
+            {remarkText(remark)}
+          </Notice>
+        </div>
       ))}
       {last && !remarks.some(({ id, wasHere }) => id === last.id && wasHere) ? (
         <Notice tone="success" title={<bdi>{last.name}</bdi>}>

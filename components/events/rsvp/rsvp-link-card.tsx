@@ -182,6 +182,8 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
     <JoinOnlineInstead token={token} event={event} isMainButton={callIsMain} />
   ) : null
 
+  const hasMainButton = asksStillComing || hasOffer || callIsMain
+
   return (
     <>
       <div className={cx('contents', callIsMain && 'second-choice')}>
@@ -202,7 +204,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
           {heldTopicText(title)}
         </p>
       ))}
-      <UnpostedTopics {...props} />
+      <UnpostedTopics {...props} variant={join || hasMainButton ? 'secondary' : 'primary'} />
       {link.state === 'to-approve' || join ? null : (
         <BoardLink
           slug={event.slug}
@@ -210,8 +212,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
           path={link.boardPath}
           hasTopicField={hasUnpostedTopics}
           wide
-          // Use the secondary style if there is already a primary button.
-          {...((asksStillComing || hasOffer || callIsMain || hasUnpostedTopics) && { variant: 'secondary' })}
+          {...((hasMainButton || hasUnpostedTopics) && { variant: 'secondary' })}
         />
       )}
       {join ? null : joinOnline}

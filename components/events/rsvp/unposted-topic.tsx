@@ -9,22 +9,29 @@ import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { RsvpActionForm, TopicHint } from './rsvp-link-fields.tsx'
 
-type Props = { token: string; link: RsvpLinkView; draft: Draft | null; board: BoardState }
+type Props = {
+  token: string
+  link: RsvpLinkView
+  draft: Draft | null
+  board: BoardState
+  variant: 'primary' | 'secondary'
+}
 
 /** The topics that came with the RSVP and aren't on the board, each in a field. */
-export function UnpostedTopics({ token, link, draft, board }: Props): ReactNode {
+export function UnpostedTopics({ board, ...props }: Props): ReactNode {
+  const { link } = props
   return link.unpostedTopics.map((title, at) => {
     const scope = `unposted-${at}`
     if (title === null || !link.mayActForGuest || board?.stage === 'closed')
       return <ReadOnlyTopic key={scope} scope={scope} title={title} link={link} board={board} />
 
-    return <PostOrDiscardForms key={scope} scope={scope} title={title} token={token} link={link} draft={draft} />
+    return <PostOrDiscardForms key={scope} scope={scope} title={title} {...props} />
   })
 }
 
 type FormsProps = Omit<Props, 'board'> & { title: string; scope: string }
 
-function PostOrDiscardForms({ title, scope, token, link, draft }: FormsProps): ReactNode {
+function PostOrDiscardForms({ title, scope, token, link, draft, variant }: FormsProps): ReactNode {
   const refused = draft?.values.replaces === title ? draft : null
   const replaces = <input type="hidden" name="replaces" value={title} />
   return (
@@ -40,7 +47,9 @@ function PostOrDiscardForms({ title, scope, token, link, draft }: FormsProps): R
           defaultValue={refused?.values.topic ?? title}
           errors={refused?.failure?.fields?.topic}
         />
-        <SubmitButton wide>{t('Post my topic')}</SubmitButton>
+        <SubmitButton variant={variant} wide>
+          {t('Post my topic')}
+        </SubmitButton>
       </RsvpActionForm>
       <RsvpActionForm token={token} action="change">
         {replaces}

@@ -203,8 +203,9 @@ test('the door counts a couple with one address, and a guest whose plus-one stay
   await expect(page.getByText('Already checked in.')).toBeVisible()
   await expect(page.getByRole('button', { name: /Undo adding/ })).toBeHidden()
 
+  await page.setViewportSize({ width: 390, height: 664 })
   await addWalkIn('Karl Müller')
-  await expect(page.getByText(/left out the email address, which belongs to .?Fay Müller/)).toBeVisible()
+  await expect(page.getByText(/left out the email address, which belongs to .?Fay Müller/)).toBeInViewport()
   await expect(page.getByText('3 of 4 here')).toBeVisible()
   await page.getByRole('button', { name: 'Undo adding Karl Müller' }).click()
   await expect(page.getByText('2 in all')).toBeVisible()
