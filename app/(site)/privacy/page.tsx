@@ -117,7 +117,8 @@ export default async function PrivacyPage(): Promise<ReactNode> {
           <p>
             {t(
               'What you type on a board, in notes or in a library page stays in your browser until it’s saved or discarded, so that a closed tab loses nothing. It expires after a week, or a day if you aren’t signed in, and your next visit then deletes it. “Sign out” and “I’m someone else” delete it at once, after asking.',
-            )}
+            )}{' '}
+            {t('The same holds for a vote or rating that isn’t sent yet.')}
           </p>
         </Prose>
       </Section>

@@ -21,6 +21,11 @@ async function anaComes() {
   const naps = aCommand({ type: 'propose', title: 'Naps', anonymous: true })
   await joins(ana, old)
   for (const command of [tea, naps]) accepted(await runBoardCommand(ana.claim, old, command))
+  // Emails skip a meeting that discussed nothing.
+  const cups = aCommand({ type: 'propose', title: 'Cups' })
+  accepted(await runBoardCommand(mo.claim, old, cups))
+  accepted(await run(mo.claim, old, { type: 'set-phase', phase: 'discussing' }))
+  accepted(await run(mo.claim, old, { type: 'start-topic', topicId: cups.id }))
   accepted(await run(mo.claim, old, { type: 'set-phase', phase: 'closed' }))
   const event = await anEvent()
   await createBoardIfMissing(db(), event.id, false)
