@@ -115,7 +115,10 @@ export function choseToBeNamed({ showsName, chathamHouse, before: event }: Meeti
   return showsName.get(person.name) ?? (person.remembersName === true && !chathamHouse && !isAddedAtDoor(event, person))
 }
 
-const isRemoved = (rsvp: ReturnType<typeof rsvpOf>): boolean => rsvp?.status === 'cancelled' && !rsvp.cancelledFrom
+type StoredRsvp = ReturnType<typeof rsvpOf>
+
+const isEndedByOrganizer = (rsvp: StoredRsvp): boolean => rsvp?.status === 'cancelled' && !rsvp.cancelledFrom
+const isRemoved = (rsvp: StoredRsvp): boolean => isEndedByOrganizer(rsvp) && !rsvp?.awaitsApproval
 
 /** Being removed, or canceling before the start, takes back taking part, also for a guest in a browser with the same link. */
 function updateWithdrawals(world: World, before: StoredEvent, event: StoredEvent): void {
@@ -124,9 +127,9 @@ function updateWithdrawals(world: World, before: StoredEvent, event: StoredEvent
   for (const { name, account } of world.users) {
     const was = account && rsvpOf(before, account)
     if (!was || was.status === 'cancelled' || rsvpOf(event, account)?.status !== 'cancelled') continue
-    if (hasStarted(event) && !isRemoved(rsvpOf(event, account))) continue
+    if (hasStarted(event) && !isEndedByOrganizer(rsvpOf(event, account))) continue
     const missedOffer = was.offeredUntil !== null && was.offeredUntil.getTime() <= Date.now()
-    if (missedOffer && !isRemoved(rsvpOf(event, account))) continue
+    if (missedOffer && !isEndedByOrganizer(rsvpOf(event, account))) continue
 
     checkedIn.delete(name)
     withdrawn.add(name)
@@ -215,8 +218,12 @@ export function countHeads(world: World, event: StoredEvent): number | null {
   const members = world.users.flatMap(({ name, account }) => (account && isKnown(name, account) ? account : []))
   const arrived = members.filter(({ name }) => checkedIn.has(name))
   const hasDoor = walkIns > 0 || arrived.some(({ name }) => checkedIn.get(name) === 'door')
+  const removed = world.users.filter(
+    ({ name, account }) => account && active.has(name) && !unmerged.has(name) && isRemoved(rsvpOf(event, account)),
+  )
+  const activeCount = active.size - removed.length
   // Undo changes the people on paper too, so they are read from the board.
-  const onBoard = active.size > 0 ? active.size + (event.board?.paperVoters ?? 0) : 0
+  const onBoard = activeCount > 0 ? activeCount + (event.board?.paperVoters ?? 0) : 0
   if (!hasDoor && onBoard < 2 && !(event.mode === 'online' && arrived.length > 0)) return null
 
   const plusOnes = arrived

@@ -44,7 +44,7 @@ async function aGroupWithBoard() {
   return { ...group, takesPart }
 }
 
-it('emails shared notes to no onlooker, and thanks them once the notes are published', async () => {
+it('emails shared notes to no onlooker, and thanks them once the notes are published, unless they were removed', async () => {
   const { takesPart, write, pending } = await aGroupWithBoard()
   for (const [name, rsvp] of Object.entries(withoutSeat)) await takesPart(name, rsvp)
   await takesPart('nameless', withoutSeat.waitlisted, { personId: null, letIn: true })
@@ -53,13 +53,13 @@ it('emails shared notes to no onlooker, and thanks them once the notes are publi
   await db().person.update({ where: { id: blocked }, data: { removedAt: new Date() } })
 
   await write(shareNotes)
-  expect(await pending()).toMatchObject({ guests: 1, others: 9 })
+  expect(await pending()).toMatchObject({ guests: 1, others: 8 })
   expect(await readersAfter(11)).toEqual(['ana'])
   const quoting = await db().localMail.findMany({ where: { text: { contains: takeaway } } })
   expect(quoting.map(({ recipient }) => recipient)).toEqual(['ana@example.org'])
 
   await write(publishNotes)
-  const others = ['bo', 'dee', 'wes', 'nameless', ...Object.keys(withoutSeat)]
+  const others = ['bo', 'dee', 'wes', 'nameless', 'waitlisted', 'unapproved', 'declined', 'canceled']
   expect(await readersAfter(11)).toEqual(['ana', ...others].sort())
   expect((await notesMailTo('declined')).subject).toContain('Thanks for coming')
 })

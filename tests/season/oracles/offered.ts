@@ -37,7 +37,7 @@ const offers: Record<string, (viewer: Viewer) => Order | false> = {
   'finish a note after closing': (viewer) => {
     const [topic] = viewer.page.topics
     return (
-      cameAndClosed(viewer, day) &&
+      writesTakeaways(viewer) &&
       topic !== undefined && { type: 'add-line', kind: 'decision', topicId: topic.id, text: 'Tea' }
     )
   },

@@ -8,14 +8,14 @@ import { walkIns } from './store-walk-ins.ts'
 // links to the online meeting, and the board. The sources overlap, and people are never matched by name. So a
 // member on the board counts twice if the door also counted them as a plus-one, or as a walk-in without an address.
 
-/** SQL: whether an organizer removed or declined the RSVP of participant `a`. Only a guest's own cancellation has `cancelledFrom`. */
-const rsvpWasEndedByOrganizer = Prisma.sql`EXISTS (SELECT FROM "Rsvp" ended
+/** SQL: whether the RSVP of participant `a` has the state `removed` or `blocked`. Someone who was declined may still come. */
+const rsvpWasRemoved = Prisma.sql`EXISTS (SELECT FROM "Rsvp" ended
   WHERE ended."eventId" = a."boardId" AND ended."personId" = a."personId"
-    AND ended."status" = 'cancelled' AND ended."cancelledFrom" IS NULL)`
+    AND ended."status" = 'cancelled' AND ended."cancelledFrom" IS NULL AND NOT ended."awaitsApproval")`
 
 /** SQL: whether participant `a` took part, and wasn't removed from the board or the event. One who deleted their data still counts. */
 const attendedOnBoard = Prisma.sql`a."attended" AND (a."removedAt" IS NULL OR a."personId" IS NULL AND a."name" = '')
-  AND NOT ${rsvpWasEndedByOrganizer}`
+  AND NOT ${rsvpWasRemoved}`
 
 /**
  * SQL: rows of `eventId` and `personId` for people with an account who are known to have attended.
