@@ -31,6 +31,14 @@ const writeNote = (who: Who) =>
     ),
   )
 
+const sendLateAction = userStep('An action by PERSON reaches the board of EVENT after closing', [seated], {}, (scene) =>
+  board.write(scene, 'note', ({ text }, { topics: [topic], stage, me }) =>
+    topic && me && stage === 'closed'
+      ? { type: 'add-line', topicId: topic.id, kind: 'action', text, ownerId: me.id }
+      : null,
+  ),
+)
+
 const scan = userStep(
   'PERSON joins EVENT by the link that a guest with a seat shares',
   [scanning],
@@ -109,6 +117,7 @@ export const roomPlans: fc.Arbitrary<Plan> = fc.record({
         removeAuthor,
         board.undo,
         board.close,
+        sendLateAction,
         moderate({ type: 'renew-code' }),
       ),
     ),

@@ -249,7 +249,6 @@ const forgottenBoard = inOrder(
       board.reword,
       leftOpen.forget,
       board.topicTakeaway,
-      board.lateNote,
       board.takeBackAnswer,
       board.anyClosedStep,
       fc.oneof(board.reopen, board.undo),

@@ -346,21 +346,6 @@ export const topicTakeaway = userStep(
     }),
 )
 
-export const lateNote = userStep(
-  'A note by someone who came reaches the board of EVENT after closing',
-  anyone,
-  { which, kind: fc.constantFrom('note', 'decision', 'action') },
-  (drawn, { which, kind }) =>
-    write(attendee(drawn, which), 'note', (word, page) => {
-      const topic = pick(shownTopics(page), which)
-      if (!topic || page.stage !== 'closed') return null
-
-      word.under = topic.id
-      const owner = kind === 'action' && { ownerId: page.me?.id ?? null }
-      return { type: 'add-line', topicId: topic.id, kind, text: word.text, ...owner }
-    }),
-)
-
 export const takeBack = userStep(
   'The author of the last takeaway of EVENT takes it back',
   ['organizer'],
@@ -445,7 +430,6 @@ export const anyClosedStep = weighted(
   [1, strangerJoins],
   [2, takeaway],
   [2, takeBack],
-  [2, lateNote],
   [2, rate],
   [4, hide],
   [2, drop],

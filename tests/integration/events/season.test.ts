@@ -136,7 +136,7 @@ it('keeps private notes from onlookers, and lets a guest in, in a fixed season',
   const { world, error } = await playFixedSeason(roomPlans)
   expect(error, `${world.history.join('\n')}\n`).toBeNull()
 
-  expect(await db().line.count(), world.history.join('\n')).toBe(3)
+  expect(await db().line.count(), world.history.join('\n')).toBe(4)
   reports.push({ history: world.history, breach: null, succeeded: world.succeeded, compared: 0 })
 }, 300_000)
 
