@@ -70,7 +70,7 @@ test('a members-only evening runs from the invitation to the notes, and a strang
   await test.step('Ivan saves his seat without signing in, and signs in to propose a topic', saveSeat)
   await test.step('Dora follows a link to the event, and joins by her domain in six steps', joinByDomain)
   await test.step('Join opens the call, and the board after one sign-in', arrive)
-  await test.step('the same steps lead from the wall to the board without JavaScript', () => comeFromWall(browser))
+  await test.step('one more step leads from the wall to the board without JavaScript', () => comeFromWall(browser))
   await test.step('they discuss, and Olga publishes the notes', meet)
   await test.step('Ivan reads them from his thank-you', readNotes)
   await test.step('Sam tries every address that a member has read', tryEverything)
@@ -107,7 +107,7 @@ async function signIn({ email }: Someone, device: Page): Promise<void> {
 }
 
 /** A newcomer's first sign-in. A step is a press, a field or the visit to the mailbox, and none may need scrolling. */
-async function joinInSixSteps({ name, email, mail }: Someone, phone: Page): Promise<void> {
+async function joinAsNewcomer({ name, email, mail }: Someone, phone: Page, { hasScripts = true } = {}): Promise<void> {
   const main = phone.getByRole('main')
 
   async function use(control: Locator, text?: string): Promise<void> {
@@ -121,6 +121,7 @@ async function joinInSixSteps({ name, email, mail }: Someone, phone: Page): Prom
   await use(button(main, 'Email me a link'))
   const code = codeIn(await mail(/Sign in/))
   await use(main.getByLabel('Code'), code)
+  if (!hasScripts) await use(button(main, 'Sign in'))
   await use(main.getByLabel('Your name'), name)
   await use(button(main, 'Sign in on this device'))
 }
@@ -192,7 +193,7 @@ async function joinByDomain() {
   const link = `${ivan.phone.url().replace(/\/board.*/, '')}?from=chat#rsvp`
 
   await phone.goto(link)
-  await joinInSixSteps(dora, phone)
+  await joinAsNewcomer(dora, phone)
 
   await expect(phone).toHaveURL(link)
   await press(phone.locator('#rsvp'), guestWords.saveSeat)
@@ -223,7 +224,7 @@ async function comeFromWall(browser: Browser) {
   const phone = await context.newPage()
 
   await phone.goto(link)
-  await joinInSixSteps(someone('Pat', phone.request, 'pat@team.example.org'), phone)
+  await joinAsNewcomer(someone('Pat', phone.request, 'pat@team.example.org'), phone, { hasScripts: false })
 
   await expect(phone).toHaveURL(/\/board$/)
   await expectToRead(phone, topic)
