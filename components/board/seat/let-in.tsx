@@ -18,7 +18,7 @@ import { isModerator, isOnBoard, takesChanges } from './people.ts'
 
 // Letting in has no Undo, so a second tap must never meet another name.
 
-/** For this long after names have come or moved, a tap may be meant for what was there before. */
+/** How long buttons ignore taps after the list of names has changed, since a tap may be aimed at the old list. */
 export const namesSettleMs = 3_000
 
 const mayLetIn = (state: BoardState): boolean => isOnBoard(state) && !state.rests && !state.view.cancelled

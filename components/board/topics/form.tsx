@@ -77,7 +77,7 @@ export function TopicForm({ scope, topicId, onlyTitle = false, idea = '', onWrit
     textField.send({ onSent: close, onSaved: closeAfterJoining })
   }
 
-  /** A visitor's topic is sent only once they have joined. Other people's form is gone by now. */
+  /** A visitor's topic is sent only after they join, so their dialog is still open then. */
   function closeAfterJoining(): void {
     if (inputs.title.current?.value === '') close?.()
   }
